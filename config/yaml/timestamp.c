@@ -47,12 +47,18 @@ bool muster_timestamp_parse(const char *text, uint64_t *ret_seconds)
     return tm.tm_mday == day; /* timegm moves February 30 into March */
 }
 
+void muster_timestamp_format(uint64_t seconds, char text[MUSTER_TIMESTAMP_SIZE])
+{
+    const time_t when = (time_t)seconds;
+    struct tm tm;
+    if (!gmtime_r(&when, &tm) || !strftime(text, MUSTER_TIMESTAMP_SIZE, "%Y-%m-%dT%H:%M:%SZ", &tm))
+        text[0] = 0;
+}
+
 void muster_timestamp_now(char text[MUSTER_TIMESTAMP_SIZE])
 {
     static time_t first;
-    struct tm tm;
     if (first == 0)
         first = time(NULL) + 1;
-    if (!gmtime_r(&first, &tm) || !strftime(text, MUSTER_TIMESTAMP_SIZE, "%Y-%m-%dT%H:%M:%SZ", &tm))
-        text[0] = 0;
+    muster_timestamp_format((uint64_t)first, text);
 }

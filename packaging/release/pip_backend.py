@@ -26,7 +26,7 @@ LIBRARIES = {"libyaml-dev": ["yaml-0.1"], "libjansson-dev": ["jansson"], "zlib1g
              "libxxhash-dev": ["libxxhash"], "liblua5.1-0-dev": ["lua5.1", "lua-5.1", "lua51"],
              "libuv1-dev": ["libuv"]}
 if sys.platform == "linux":
-    LIBRARIES.update({"libarchive-dev": ["libarchive"], "libssl-dev": ["libcrypto"],
+    LIBRARIES.update({"libarchive-dev": ["libarchive"], "libssl-dev": ["libcrypto", "libssl"],
                       "libdw-dev": ["libdw"], "libnghttp2-dev": ["libnghttp2"]})
 
 

@@ -147,7 +147,7 @@ const struct muster_pattern muster_patterns[] = {
     {"short_reads", "tour", "Data arrives in pieces of any size",
      COLUMN(LINK, SHORT_READS, ROUTINE, ROUTINE, GROUPS, check_stream, add_link_fault)},
     {"proxy_errors", "tour", "A proxy answers with 503, with 504 and with 429",
-     COLUMN(LINK, ANSWER, ROUTINE, SECONDARY, ALONE, check_http, add_proxy_errors)},
+     COLUMN(LINK, ANSWER, OPENING, SECONDARY, ALONE, check_http, add_proxy_errors)},
     {"reply_partition", "tour", "The reply is lost, and the link is then cut for a minute",
      COLUMN(CALL, PARTITION, SECONDARY, RARE, ALONE, check_reply_partition, add_reply_partition,
             "lost")},

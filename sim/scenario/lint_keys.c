@@ -38,6 +38,7 @@ static const struct unused_key {
     {"targets.*.recovers_in", UNTIMED_LUA | PROGRAMS, "on scripts and programs"},
     {"targets.*.sets", UNTIMED_LUA | PROGRAMS, "on scripts and programs"},
     {"trace_payloads", MODELS, "on a model: its trace keeps all data"},
+    {"decrypt", MODELS, "on a model: it has no TLS"},
     {"network.datagram", WRITTEN_CORE, ONLY_REDIS},
     {"timeline.*.command", CORE, "on musterd; use a verb such as 'trigger'"},
     {"store.lag", NO_REPLICAS, "without 'replicas'"},

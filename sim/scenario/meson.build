@@ -51,6 +51,8 @@ sim_sources += files(
   'script_modules.c',
   'stored/secret_values.c',
   'stored/short_finding.c',
+  'certificate_dates.c',
+  'decrypted_nodes.c',
   'start_date.c',
   'stored/stored_finding.c',
   'time_option.c',

@@ -40,7 +40,8 @@ RELATED = {
     'sim/shrink': 'shrink cli/shrink verdicts/law_findings verdicts/pairs',
     'sim/supervisor': 'supervisor/* programs/linux_behavior programs/disk programs/dns '
                       'programs/virtual_time',
-    'sim/wire': 'verdicts/*calls verdicts/http_answers programs/traffic',
+    'sim/wire': 'verdicts/*calls verdicts/http_answers programs/traffic programs/broker_calls '
+                'programs/tls_stubs',
     'tests/lib': 'tests/test_test_tools.py',
     'tests/style': 'style-selftest',
     'tools': 'tests/test_test_tools.py musterd/fence/* musterd/live/descendants',

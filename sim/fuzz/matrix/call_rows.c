@@ -111,6 +111,15 @@ static bool is_relevant(const struct builder *b, const struct muster_call_kind *
            (calls_is_routine(b, call) || !calls_only_runs_commands(b->a.f, call->node));
 }
 
+/* The first call of HTTPS is its handshake. */
+static bool has_http(const struct builder *b, const struct muster_call_kind *call)
+{
+    FOR_EACH_CALL (b)
+        if (shares_link(b, c, call) && calls_row_of(b, c).is_http)
+            return true;
+    return false;
+}
+
 /* A link takes its port from a routine call, if it has one. */
 static void add_links(const struct builder *b, bool of_routine)
 {
@@ -122,6 +131,7 @@ static void add_links(const struct builder *b, bool of_routine)
         row.kind = MUSTER_ROW_LINK;
         row.recurs = of_routine;
         row.stays_open = c->lasting > 0;
+        row.is_http = has_http(b, c);
         row.is_minor = false;
         row.is_secondary &= has_dependency || !row.is_load;
         if (is_relevant(b, c) && calls_is_routine(b, c) == of_routine)

@@ -109,6 +109,8 @@ static uint8_t tier_of(const struct muster_column *column, const struct muster_m
 {
     if (column->tier[row->is_secondary] == MUSTER_LAST)
         return MUSTER_LAST;
+    if (column->check == check_http && row->is_load && !row->is_secondary)
+        return MUSTER_ROUTINE; /* only the workload would meet the errors */
     const bool is_rare =
         (row->timing != MUSTER_ROUTINELY && row->kind != MUSTER_ROW_ACTION) || row->is_minor;
     /* A connection that lasts is opened only once. */

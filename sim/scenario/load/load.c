@@ -13,6 +13,7 @@
 #include "sim/scenario/load/load_finally.h"
 #include "sim/scenario/load/load_prepare.h"
 #include "sim/scenario/load/load_workload.h"
+#include "sim/scenario/decrypted_nodes.h"
 #include "sim/scenario/start_date.h"
 #include "sim/scenario/stored/finding_key.h"
 #include "sim/scenario/stored/migration.h"
@@ -169,6 +170,10 @@ const struct muster_field muster_scenario_fields[] = {
     FIELD("trace_payloads", NUMBER,
           "bytes of each network message of a program that traces keep",
           INTO(muster_scenario, trace_payloads), .usual = 1 << 20, .most = 1 << 24),
+    FIELD("decrypt", TEXT,
+          "programs, by node or group, whose TLS muster reads; by default the servers of "
+          "`fuzz.proxied` and `answer`",
+          .form = MUSTER_FIELD_LIST, .example = "[payments]"),
     FIELD("lenient", BOOLEAN,
           "makes `optional` the timeline's default, and ignores unexercised properties and "
           "impossible steps of `schedule`",
@@ -385,6 +390,8 @@ static void load_all(struct loader *l, const struct muster_doc *root, const char
     load_workload(l, root);
     load_health(l, root);
     load_timeline(l, root);
+    (void)muster_field_part(muster_scenario_fields, root, "decrypt", l->d);
+    (void)muster_decrypted_nodes(l->s, l->d->errors == 0 ? l->d : NULL);
     load_luck(l, root);
     sum_health(l);
     load_expectations(l, root);

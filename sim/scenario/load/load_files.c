@@ -10,6 +10,7 @@
 #include "config/yaml/document_edit.h"
 #include "config/yaml/path_beside.h"
 #include "sim/document/search_keys.h"
+#include "sim/scenario/decrypted_nodes.h"
 #include "sim/scenario/start_date.h"
 #include "sim/scenario/stored/migration.h"
 #include "sim/scenario/stored/secret_values.h"
@@ -122,7 +123,8 @@ const struct muster_doc *read_files(struct loader *l, const char *path,
     root = muster_time_option_apply(root, sources, &l->memory);
     if (!l->is_as_written)
         root = muster_migrate_last(muster_migrate_scenario(root, &l->memory, l->d), &l->memory);
-    root = embed_files(l, muster_date_pin(root, sources, &l->memory));
+    root = embed_files(l, muster_decrypt_pin(root, &l->memory));
+    root = muster_date_pin(root, sources, &l->memory);
     return secrets_require(root, l->lost_origin, l->d) ? secrets_list_variables(root, &l->memory)
                                                        : NULL;
 }

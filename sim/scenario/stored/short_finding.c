@@ -5,6 +5,8 @@
 #include "config/yaml/fields.h"
 #include "config/yaml/path_beside.h"
 #include "sim/document/document_parts.h"
+#include "sim/scenario/decrypted_nodes.h"
+#include "sim/scenario/start_date.h"
 #include "sim/scenario/stored/migration.h"
 #include "sim/scenario/stored/secret_values.h"
 #include "sim/system.h"
@@ -158,8 +160,8 @@ static const struct muster_doc *merge(const struct muster_doc *base, const struc
 {
     struct muster_memory *m = r->memory;
     base = with_config_files(muster_migrate_base(base, root, m), r);
-    base = muster_doc_without(base, muster_keys_of_a_run, m);
-    root = secrets_restore(root, base, m);
+    base = muster_doc_without(muster_decrypt_pin(base, m), muster_keys_of_a_run, m);
+    root = secrets_restore(muster_date_migrate(root, base, m), base, m);
     for (const struct muster_doc *path = muster_doc_child(find_path(root, "finding.without"), 0);
          path && path->text; path = path->next)
         base = leave_out(base, path->text, m);

@@ -47,7 +47,7 @@ static void send_requests(struct sv_socket *s, const char *data, size_t size)
         if (begins)
             begin_request(s);
         if (h->pending && sv_http_is_request(&h->written)) {
-            arm_server(s, h->pending, s->tcp.end + at);
+            arm_server(s, h->pending, s->tcp.end + sv_tls_pending(s) + at);
             h->pending = 0;
         }
     }
@@ -73,6 +73,7 @@ static void answer(struct sv_socket *s)
                               : status == 429           ? "Too Many Requests"
                                                         : "Service Unavailable");
     sv_tcp_write(s, text, (size_t)size);
+    sv_tls_finish(s);
     s->tcp.http.has_answered = s->output_ended = true;
     s->protocol->end_output(s);
 }

@@ -6,7 +6,7 @@
 
 /* The source of the packet's route is the end that the event belongs to. */
 static void notify(enum muster_supervisor_event_kind kind, const struct sv_packet *p,
-                   const void *data, bool is_client,
+                   const void *data, size_t size, bool is_client,
                    const struct muster_supervisor_request *request)
 {
     assert(kind >= MUSTER_SV_OPENED && kind <= MUSTER_SV_LOST);
@@ -18,7 +18,7 @@ static void notify(enum muster_supervisor_event_kind kind, const struct sv_packe
         .node = p->route.from->index,
         .thread = is_call ? sv.current->id : 0,
         .data = data,
-        .size = data ? MIN(p->size, sv.options.payload_max) : 0,
+        .size = MIN(size, sv.options.payload_max),
         .net = {.peer = p->route.to->index,
                 .local_port = p->route.source.port,
                 .peer_port = p->route.destination.port,
@@ -50,7 +50,7 @@ void sv_notify_packet(const struct sv_packet *p, enum muster_supervisor_event_ki
         seen.route = sv_ip_reverse(&p->route);
     if (kind == MUSTER_SV_SENT && reader && p->size > 0 && is_for_server(p))
         request = reader->write(NULL, data, p->size, sv_now());
-    notify(kind, &seen, data, false, &request);
+    notify(kind, &seen, data, data ? p->size : 0, false, &request);
 }
 
 static struct sv_packet part_of_stream(const struct sv_socket *s, uint64_t offset, size_t size)
@@ -68,27 +68,41 @@ static struct sv_packet part_of_stream(const struct sv_socket *s, uint64_t offse
 void sv_notify_stream(const struct sv_socket *s, enum muster_supervisor_event_kind kind)
 {
     const struct sv_packet p = part_of_stream(s, s->tcp.end, 0);
-    notify(kind, &p, NULL, s->tcp.is_client, NULL);
+    notify(kind, &p, NULL, 0, s->tcp.is_client, NULL);
 }
 
-void sv_notify_write(struct sv_socket *s, const void *data, size_t size)
+/* The event has the text, if there is any, and that of a write has its size. */
+static void notify_payload(const struct sv_socket *s, enum muster_supervisor_event_kind kind,
+                           uint64_t offset, struct sv_payload payload,
+                           const struct muster_supervisor_request *request)
+{
+    const bool has_text = payload.text_size > 0;
+    const struct sv_packet p = part_of_stream(
+        s, offset, has_text && kind == MUSTER_SV_SENT ? payload.text_size : payload.size);
+    notify(kind, &p, has_text ? payload.text : payload.data,
+           has_text ? payload.text_size : payload.size, s->tcp.is_client, request);
+}
+
+void sv_notify_write(struct sv_socket *s, struct sv_payload payload)
 {
     const struct muster_supervisor_request_reader *reader = sv.options.request_reader;
-    const struct sv_packet p = part_of_stream(s, s->tcp.end, size);
     struct muster_supervisor_request request = {0};
-    if (size == 0)
+    if (payload.size == 0)
         return;
-    if (reader && s->tcp.is_client && !(s->tcp.connection & BUILTIN_CLIENT))
-        request = reader->write(&s->tcp.requests, data, size, sv_now());
-    notify(MUSTER_SV_SENT, &p, data, s->tcp.is_client, &request);
+    if (reader && s->tcp.is_client && !(s->tcp.connection & BUILTIN_CLIENT) && payload.text_size)
+        request = reader->write(&s->tcp.requests, payload.text, payload.text_size, sv_now());
+    if (s->tcp.is_client && s->tcp.tls)
+        sv_tls_name_write(s, &request);
+    notify_payload(s, MUSTER_SV_SENT, s->tcp.end, payload, &request);
 }
 
 void sv_notify_receipt(const struct sv_socket *s, uint64_t offset, const void *data, size_t size)
 {
-    const struct sv_packet p = part_of_stream(s, offset, size);
-    if (s->tcp.requests)
-        sv.options.request_reader->receive(s->tcp.requests, data, size);
-    notify(MUSTER_SV_RECEIVED, &p, data, s->tcp.is_client, NULL);
+    const struct sv_payload payload = sv_tls_payload(s, offset, data, size);
+    if (s->tcp.requests && payload.text_size > 0)
+        sv.options.request_reader->receive(s->tcp.requests, payload.text, payload.text_size);
+    notify_payload(s, MUSTER_SV_RECEIVED, offset, payload, NULL);
+    sv_tls_see_receipt(s, payload);
 }
 
 void sv_notify_end(const struct sv_socket *s, int error)

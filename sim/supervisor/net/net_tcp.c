@@ -162,6 +162,7 @@ void sv_tcp_release(struct sv_socket *s)
     if (s->tcp.requests)
         sv.options.request_reader->forget(s->tcp.requests);
     s->tcp.requests = NULL;
+    sv_tls_release(s);
 }
 
 /* ---- Timers ---- */
@@ -399,6 +400,15 @@ static void on_packet(const struct sv_packet *p, const char *data)
     }
 }
 
+struct sv_socket *sv_tcp_find_end(uint64_t connection, bool is_client)
+{
+    FOR_EACH_CANDIDATE (end, BY_CONNECTION, connection)
+        if (end->tcp.connection == connection && end->tcp.is_client == is_client &&
+            (end->state == CONNECTED || end->state == ACCEPTING))
+            return end;
+    return NULL;
+}
+
 int sv_tcp_break(struct sv_node *n, const struct sv_node *other, bool is_silent)
 {
     int count = 0;
@@ -454,15 +464,23 @@ static long tcp_connect(struct sv_socket *s, const struct sv_name *name)
     return s->error ? -sv_socket_take_error(s) : -ECONNABORTED;
 }
 
+void sv_tcp_put(struct sv_socket *s, struct sv_payload p)
+{
+    sv_record_data(s->file.node, p.data, p.size);
+    sv_notify_write(s, p);
+    sv_reply_fault_see_write(s);
+    sv_bytes_add(&s->tcp.output, p.data, p.size);
+    s->tcp.end += p.size;
+    if (!coalesces(s, p.size))
+        flush(s);
+}
+
 void sv_tcp_write(struct sv_socket *s, const void *data, size_t size)
 {
-    sv_record_data(s->file.node, data, size);
-    sv_notify_write(s, data, size);
-    sv_reply_fault_see_write(s);
-    sv_bytes_add(&s->tcp.output, data, size);
-    s->tcp.end += size;
-    if (!coalesces(s, size))
-        flush(s);
+    if (s->tcp.tls)
+        sv_tls_write(s, data, size);
+    else
+        sv_tcp_put(s, (struct sv_payload){data, size, data, size});
 }
 
 static bool tcp_is_full(const struct sv_socket *s)
@@ -477,7 +495,8 @@ static long tcp_send(struct sv_socket *s, struct sv_io *io)
     if (s->state != CONNECTED)
         return -EPIPE;
     const size_t size = MIN(io->size, sv_socket_capacity(s, true) - s->tcp.output.size);
-    if (size == 0 || !sv_proxy_takes_output(s, io->data, size))
+    if (size == 0 ||
+        (!sv_tls_takes_output(s, io->data, size) && !sv_proxy_takes_output(s, io->data, size)))
         sv_tcp_write(s, io->data, size);
     return (long)size;
 }

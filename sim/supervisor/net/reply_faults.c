@@ -12,15 +12,6 @@
 #define IDLE_WAITING SECOND
 #define IDLE_BUSY    MILLISECOND
 
-static struct sv_socket *find_end(uint64_t connection, bool is_client)
-{
-    FOR_EACH_CANDIDATE (end, BY_CONNECTION, connection)
-        if (end->tcp.connection == connection && end->tcp.is_client == is_client &&
-            (end->state == CONNECTED || end->state == ACCEPTING))
-            return end;
-    return NULL;
-}
-
 static bool strikes(const struct sv_socket *s)
 {
     const struct muster_supervisor_callbacks *c = &sv.options.callbacks;
@@ -30,7 +21,7 @@ static bool strikes(const struct sv_socket *s)
 
 static void reset_server(const struct sv_socket *client)
 {
-    struct sv_socket *server = find_end(client->tcp.connection, false);
+    struct sv_socket *server = sv_tcp_find_end(client->tcp.connection, false);
     if (server)
         sv_tcp_reset(server);
 }
@@ -87,7 +78,7 @@ static void cut_reply(struct sv_socket *s, const struct sv_packet *p, const char
 static void cut_request(struct sv_socket *s)
 {
     const struct sv_reply_fault f = s->tcp.fault;
-    struct sv_socket *server = find_end(s->tcp.connection, false);
+    struct sv_socket *server = sv_tcp_find_end(s->tcp.connection, false);
     struct sv_thread *t;
     TAILQ_FOREACH (t, &s->file.node->threads, in_node)
         if (t->id == f.writer && !t->in_call)
@@ -118,14 +109,21 @@ struct sv_packet sv_reply_fault_trim(struct sv_socket *s, const struct sv_packet
     return part;
 }
 
+static bool is_reply(const struct sv_socket *s, const char *data, size_t size)
+{
+    const struct sv_payload p = sv_tls_payload(s, s->tcp.received, data, size);
+    return !s->tcp.requests ||
+           (p.text_size > 0 && sv.options.request_reader->is_reply(
+                                   s->tcp.requests, s->tcp.fault.request, p.text, p.text_size));
+}
+
 bool sv_reply_fault_drops(struct sv_socket *s, const struct sv_packet *p, const char *data)
 {
     struct sv_reply_fault *f = &s->tcp.fault;
     const bool is_new = p->sequence <= s->tcp.received && p->sequence + p->size > s->tcp.received;
     const size_t old = s->tcp.received - p->sequence;
     if (f->stage == REPLY_AWAITED && is_new && p->acknowledged > f->offset &&
-        (!s->tcp.requests || sv.options.request_reader->is_reply(s->tcp.requests, f->request,
-                                                                 data + old, p->size - old))) {
+        is_reply(s, data + old, p->size - old)) {
         f->replied_at = sv_now();
         f->stage = f->how.moment == MUSTER_SV_AFTER_REPLY ? REPLY_DELIVERED : REPLY_UNSPOILED;
         if (f->stage == REPLY_UNSPOILED && strikes(s))
@@ -146,7 +144,7 @@ void sv_reply_fault_see_write(struct sv_socket *s)
 void muster_supervisor_spoil_reply(uint64_t connection, uint64_t offset,
                                    struct muster_supervisor_reply how, uint32_t tag)
 {
-    struct sv_socket *s = connection ? find_end(connection, true) : NULL;
+    struct sv_socket *s = connection ? sv_tcp_find_end(connection, true) : NULL;
     if (!s)
         return;
     struct sv_reply_fault *f = &s->tcp.fault;

@@ -100,6 +100,15 @@ struct sv_reply_fault {
     struct sv_event timer;
 };
 
+/* Bytes of a stream, and what they say: the same, unless they are decrypted. The text of TLS goes
+ * with the first byte of its records, and may be empty. */
+struct sv_payload {
+    const char *data;
+    size_t size;
+    const char *text;
+    size_t text_size;
+};
+
 /* Sequence numbers count bytes from 0; FIN counts as one. */
 struct sv_tcp {
     uint64_t connection;
@@ -118,6 +127,7 @@ struct sv_tcp {
     int64_t echo;                    /* for the next packet */
     struct sv_event retransmission, keepalive;
     struct sv_http http;
+    struct sv_tls *tls; /* shared with the other end; null: it is not decrypted */
     void *requests; /* the state of the request reader; may be null */
     struct sv_reply_fault fault;
 };
@@ -335,6 +345,9 @@ int64_t sv_ip_send(const struct sv_packet *p, const void *data, int64_t not_befo
 
 long sv_tcp_connect(struct sv_socket *s, struct sv_address to);
 void sv_tcp_write(struct sv_socket *s, const void *data, size_t size); /* without a limit */
+void sv_tcp_put(struct sv_socket *s, struct sv_payload p); /* the same, once it is encrypted */
+/* An end of a connection that is established there or about to be, or null. */
+struct sv_socket *sv_tcp_find_end(uint64_t connection, bool is_client);
 /* Whether reading all input would send a window update. */
 bool sv_tcp_owes_window(const struct sv_socket *s);
 void sv_tcp_update_keepalive(struct sv_socket *s);
@@ -361,6 +374,22 @@ size_t sv_proxy_admits(const struct sv_socket *s, size_t size);
 /* Call this once they are counted as received. */
 void sv_proxy_after_input(struct sv_socket *s);
 
+/* ---- tls_proxy.c: all but sv_tls_write and sv_tls_name_write take any TCP socket ---- */
+
+/* A program writes data that is not empty. Returns whether the proxy has dealt with it. */
+bool sv_tls_takes_output(struct sv_socket *s, const char *data, size_t size);
+/* Send the records that are pending, and this text, which may be empty. */
+void sv_tls_write(struct sv_socket *s, const char *text, size_t size);
+size_t sv_tls_pending(const struct sv_socket *s); /* bytes of those records */
+void sv_tls_finish(struct sv_socket *s);          /* send the alert that closes the session */
+/* Complete what the request reader has made of a client's text. */
+void sv_tls_name_write(struct sv_socket *s, struct muster_supervisor_request *request);
+/* The next bytes that the socket receives, with their text. Valid until they are seen. */
+struct sv_payload sv_tls_payload(const struct sv_socket *s, uint64_t offset, const char *data,
+                                 size_t size);
+void sv_tls_see_receipt(const struct sv_socket *s, struct sv_payload p);
+void sv_tls_release(struct sv_socket *s);
+
 /* ---- reply_faults.c ---- */
 
 /* A packet other than a RST reaches a socket. Returns whether a fault has used it up. */
@@ -380,7 +409,7 @@ void sv_notify_packet(const struct sv_packet *p, enum muster_supervisor_event_ki
 /* An event of a TCP socket. Call these before its sequence numbers or its state change. */
 void sv_notify_stream(const struct sv_socket *s, enum muster_supervisor_event_kind kind);
 /* The same for data that it writes or receives, which the request reader sees too. */
-void sv_notify_write(struct sv_socket *s, const void *data, size_t size);
+void sv_notify_write(struct sv_socket *s, struct sv_payload payload);
 void sv_notify_receipt(const struct sv_socket *s, uint64_t offset, const void *data, size_t size);
 void sv_notify_end(const struct sv_socket *s, int error);
 

@@ -55,6 +55,7 @@ struct sv_fast_path {
     int64_t valid_until; /* the next event */
     bool is_used;        /* since the last stop, apart from deferred calls */
     bool can_open, can_close;
+    bool shows_keys; /* the supervisor opens the files for which sv_may_hold_key holds */
     bool can_poll; /* once in vain: the scheduler must see a thread that keeps polling */
     int pid, tid;
     unsigned futex_count; /* of waiting threads in the process; may exceed FAST_FUTEXES */
@@ -147,6 +148,15 @@ static inline struct statx sv_statx_of(const struct stat *s)
         .stx_dev_major = major(s->st_dev),
         .stx_dev_minor = minor(s->st_dev),
     };
+}
+
+/* Whether a path ends in "key" or "pem". */
+static inline bool sv_may_hold_key(const char *path)
+{
+    uint32_t last = 0;
+    for (; *path; path++)
+        last = (last << 8 | (uint8_t)*path) & 0xffffff;
+    return last == ('k' << 16 | 'e' << 8 | 'y') || last == ('p' << 16 | 'e' << 8 | 'm');
 }
 
 #endif

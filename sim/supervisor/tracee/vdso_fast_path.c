@@ -104,6 +104,8 @@ static long fast_with_path(const struct call *c)
     const char *path = (const char *)c->arg[1];
     if (!is_ordinary(path) || (!path[0] && !is_kernels(c->arg[0])))
         return DECLINED;
+    if (FAST->shows_keys && c->number == SYS_openat && sv_may_hold_key(path))
+        return DECLINED;
     if (FAST->view && path[0])
         return fast_in_view(c);
     const long result = open_or_stat(c);

@@ -3,6 +3,7 @@
 #include "tools/muster/results/program_obstacles.h"
 
 #include "config/yaml/inert_text.h"
+#include "config/yaml/timestamp.h"
 #include "sim/hosts/command/command_process.h"
 #include "sim/scenario/start_date.h"
 #include "trace/clue_topics.h"
@@ -60,9 +61,11 @@ void muster_program_obstacles_print(FILE *out, const struct muster_trace *t, uin
                                 t->names[r->process]);
         muster_inert_printf(out, "      %.*s\n", (int)r->data.size, (const char *)r->data.at);
     }
+    char start[MUSTER_TIMESTAMP_SIZE];
+    muster_timestamp_format(date / MUSTER_SECOND, start);
     if ((errors & EARLY) || (errors && date == MUSTER_DEFAULT_DATE))
         fprintf(out,
-                "\n    A certificate %s valid yet. The clock starts on 2026-01-01 by default;\n"
-                "    to start today, add `clocks: {date: now}`.\n",
-                (errors & EARLY) ? "is not" : "may not be");
+                "\n    A certificate %s valid yet. The clock starts at %s; to start\n"
+                "    today, write `clocks: {date: now}`, in a finding too.\n",
+                (errors & EARLY) ? "is not" : "may not be", start);
 }

@@ -10,6 +10,7 @@
 #include "sim/supervisor/code/stacks.h"
 #include "sim/supervisor/listeners.h"
 #include "sim/supervisor/loops.h"
+#include "sim/scenario/decrypted_nodes.h"
 #include "sim/world/machines/network.h"
 
 /* ---- packets ---- */
@@ -77,13 +78,24 @@ bool native_has_short_reads(void *self, int node)
     return layers_value(layers_of(run, node), NODE_SHORT_READS, false);
 }
 
+bool native_decrypts(void *self, int node)
+{
+    const struct muster_scenario *s = ((const struct native_run *)self)->scenario;
+    return (uint32_t)node < s->members &&
+           muster_member_set_has(muster_decrypted_nodes(s, NULL), (uint32_t)node);
+}
+
 int native_proxy_status(void *self, int node, const char *unsupported)
 {
     struct native_run *run = self;
     const int status = (int)layers_value(layers_of(run, node), NODE_HTTP_STATUS, 0);
-    if (status != 0 && unsupported)
+    if (status != 0 && unsupported && strcmp(unsupported, "TLS") == 0)
+        service_warn(run->world, "`answer` cannot change requests to %s that use TLS; list it "
+                                 "under `decrypt`, and let it read its key from a PEM file such as "
+                                 "tls.key", run->node[node].name);
+    else if (status != 0 && unsupported)
         service_warn(run->world, "`answer` cannot change requests to %s that use %s; let its "
-                                 "clients use plain HTTP/1.1", run->node[node].name, unsupported);
+                                 "clients use HTTP/1.1", run->node[node].name, unsupported);
     if (unsupported)
         return 0;
     layers_observe(run->world, layers_of(run, node), LAYER_BIT(NODE_HTTP_STATUS), 0);
