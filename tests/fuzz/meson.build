@@ -4,6 +4,7 @@
 raft_parser = meson.project_source_root() / 'examples/consensus/raft/lines.lua'
 fuzz_targets = {
   'board': core_dep,
+  'certificate': sim_dep,
   'compose': schema_dep,
   'condition': core_dep,
   'core_config': config_dep,
@@ -54,6 +55,9 @@ if has_supervisor
 endif
 if has_supervisor and real_dep.found()
   fuzz_targets += {'call_stream': native_dep}
+  foreach name : ['amqp', 'kafka', 'mongodb', 'mqtt', 'nats']
+    fuzz_targets += {name: [native_dep, reports_dep]}
+  endforeach
 endif
 if has_images
   fuzz_targets += {'image_files': [images_dep, supervisor_dep]}
