@@ -3,7 +3,9 @@
 #include "tools/muster/results/program_obstacles.h"
 
 #include "config/yaml/inert_text.h"
+#include "config/yaml/memory_format.h"
 #include "config/yaml/timestamp.h"
+#include "sim/document/document_parts.h"
 #include "sim/hosts/command/command_process.h"
 #include "sim/scenario/start_date.h"
 #include "trace/clue_topics.h"
@@ -43,24 +45,39 @@ static unsigned certificate_errors(struct muster_bytes line)
     return errors;
 }
 
+/* Each attempt of a retried command records the node's list again. */
+static bool is_new(struct muster_doc *seen, const struct muster_record *r, struct muster_memory *m)
+{
+    const char *key = muster_tool_format(m, "%u %.*s", (unsigned)r->process, (int)r->data.size,
+                                         (const char *)r->data.at);
+    if (muster_doc_get(seen, key))
+        return false;
+    muster_doc_append_text(seen, key, "", m);
+    return true;
+}
+
 void muster_program_obstacles_print(FILE *out, const struct muster_trace *t, uint64_t date)
 {
     const struct muster_record *r;
-    uint32_t count = 0;
+    struct muster_memory m = {0};
+    uint32_t node = UINT32_MAX;
     if (!t->text || strcmp(t->process, muster_process_command.name) != 0)
         return;
+    struct muster_doc *seen = muster_doc_collection(MUSTER_NODE_MAPPING, &m);
     unsigned errors = certificate_errors(muster_text_bytes(t->evidence.quote));
     for (size_t i = 0; (r = muster_trace_at(t, i)); i++) {
         if (r->kind == MUSTER_EVENT_NOTE + MUSTER_SERVICE_PRINTED)
             errors |= certificate_errors(r->data);
         if (r->kind != MUSTER_EVENT_OBSTACLE || r->process >= t->name_count || r->data.size == 0 ||
-            muster_record_is_clue(r, MUSTER_CLUE))
+            muster_record_is_clue(r, MUSTER_CLUE) || !is_new(seen, r, &m))
             continue;
-        if (count++ == 0)
+        if (r->process != node)
             muster_inert_printf(out, "\n    The last refused calls and missing files of %s:\n",
                                 t->names[r->process]);
+        node = r->process;
         muster_inert_printf(out, "      %.*s\n", (int)r->data.size, (const char *)r->data.at);
     }
+    muster_memory_free(&m);
     char start[MUSTER_TIMESTAMP_SIZE];
     muster_timestamp_format(date / MUSTER_SECOND, start);
     if ((errors & EARLY) || (errors && date == MUSTER_DEFAULT_DATE))
