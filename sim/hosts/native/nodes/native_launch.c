@@ -112,6 +112,8 @@ fill(struct service_environment *e, const struct native_node *n, const struct na
     native_template_environment(n, e);
     set(e, "PYTHONUNBUFFERED", "1");
     set(e, "PYTHONDONTWRITEBYTECODE", "1"); /* or the first run would differ from the second */
+    /* Hides rdrand, which cannot be trapped, from BoringSSL, as in Bun. */
+    set(e, "OPENSSL_ia32cap", "~0x4000000000000000:~0");
     const struct muster_supervisor_user *user = n->image ? native_image_environment(n, e) : NULL;
     if (n->config->is_test)
         set(e, "MUSTER_TEST", "1");
