@@ -32,18 +32,22 @@ const struct muster_doc *muster_group_keys(const struct muster_scenario *s, uint
                 : muster_doc_get(cluster, "config");
 }
 
-const struct muster_doc *muster_group_with_env(const struct muster_doc *cluster, const char *name,
-                                               struct muster_memory *m,
-                                               struct muster_diagnostics *d)
+const struct muster_doc *muster_group_with_shared(const struct muster_doc *cluster,
+                                                  const char *name, struct muster_memory *m,
+                                                  struct muster_diagnostics *d)
 {
+    static const char *const keys[] = {"env", "files", NULL};
     const struct muster_doc *group = muster_doc_get(muster_doc_get(cluster, "groups"), name);
-    const struct muster_doc *shared = muster_doc_get(muster_doc_get(cluster, "config"), "env");
-    const struct muster_doc *own = muster_doc_get(group, "env");
-    if (!is_mapping(group) || !is_mapping(shared) || !muster_cluster_has_only_groups(cluster) ||
-        (own && !is_mapping(own)))
+    if (!is_mapping(group) || !muster_cluster_has_only_groups(cluster))
         return group;
-    return muster_doc_with(group, "env", own ? muster_doc_merge(shared, own, NULL, m, d) : shared,
-                           m);
+    for (const char *const *key = keys; *key; key++) {
+        const struct muster_doc *shared = muster_doc_get(muster_doc_get(cluster, "config"), *key);
+        const struct muster_doc *own = muster_doc_get(group, *key);
+        if (is_mapping(shared) && (!own || is_mapping(own)))
+            group = muster_doc_with(group, *key,
+                                    own ? muster_doc_merge(shared, own, NULL, m, d) : shared, m);
+    }
+    return group;
 }
 
 static void check_names(const struct muster_doc *groups, const struct muster_doc *named,

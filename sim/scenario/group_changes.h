@@ -19,11 +19,11 @@ struct muster_routed_change {
 bool muster_cluster_has_only_groups(const struct muster_doc *cluster);
 /* The mapping that defines a group of a loaded scenario; null if it has no `config`. */
 const struct muster_doc *muster_group_keys(const struct muster_scenario *s, uint32_t group);
-/* The keys of a group that exists. If all nodes are in groups, its `env` is merged over that of
- * `cluster.config`. */
-const struct muster_doc *muster_group_with_env(const struct muster_doc *cluster, const char *name,
-                                               struct muster_memory *m,
-                                               struct muster_diagnostics *d);
+/* The keys of a group that exists. If all nodes are in groups, its `env` and `files` are merged
+ * over those of `cluster.config`. */
+const struct muster_doc *muster_group_with_shared(const struct muster_doc *cluster,
+                                                  const char *name, struct muster_memory *m,
+                                                  struct muster_diagnostics *d);
 
 /* An unknown group is an error in *d, and is left out. */
 struct muster_routed_change muster_change_route(const struct muster_doc *cluster,

@@ -116,13 +116,14 @@ static void apply(const struct muster_scenario *s, const struct unused_key *row,
     muster_memory_free(&m);
 }
 
-/* Groups inherit only `env` from `config`. Its `directory` also serves `check`, and a fragment may
- * offer keys to scenarios that do have such nodes. */
+/* Groups inherit only `env` and `files` from `config`. Its `directory` also serves `check`, and a
+ * fragment may offer keys to scenarios that do have such nodes. */
 static void lint_config_without_nodes(const struct muster_scenario *s,
                                       const struct muster_doc *config, struct muster_diagnostics *d)
 {
     for (const struct muster_doc *one = muster_doc_child(config, 0); one; one = one->next)
         if (one->key_mark.source == s->sources.first && strcmp(one->key, "env") != 0 &&
+            strcmp(one->key, "files") != 0 &&
             muster_field_find(muster_host_of(s)->group_keys, one->key) &&
             !(strcmp(one->key, "directory") == 0 && muster_field_value(config, "check")))
             warn(one, "here, because all nodes are in groups; move it to a group", d);

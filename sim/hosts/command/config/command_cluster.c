@@ -191,7 +191,7 @@ static void list_configs(struct muster_scenario *s, const struct muster_doc *clu
         first->all[variant]->variant = variant;
         for (uint32_t g = 0; g < s->group_count; g++) {
             const struct muster_doc *keys =
-                muster_group_with_env(cluster, s->groups[g].name, memory, d);
+                muster_group_with_shared(cluster, s->groups[g].name, memory, d);
             if (variant > 0)
                 keys = overridden(keys, s->config_names[variant], memory, d);
             if (!keys)
