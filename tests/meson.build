@@ -134,6 +134,7 @@ if has_supervisor
     'changed-framework-bugs': [['ci', 'subset'], '../tools/known-bugs',
       ['--framework', '--changed']],
     'slurm': ['release', '../tools/test-slurm', []],
+    'known-servers': ['release', '../tools/test-known-servers', []],
     'runtimes': ['release', '../tools/test-runtimes', []],
     'sanitized-supervisor': ['release', '../tools/test-sanitizers', ['--all', 'supervisor/test_*']],
   }

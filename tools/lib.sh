@@ -123,13 +123,16 @@ packages_need() {
 }
 
 # Install the servers that longer tests run. Debian would start them as system services, now and
-# at every boot; this prevents both. Services that were installed before are left alone.
+# at every boot; this prevents both. Services that were installed before are left alone. Arguments
+# are more packages, each named like its service.
+# shellcheck disable=SC2120
 servers_need() (
-    set -- etcd-server haproxy postgresql redis-server
+    services="etcd haproxy postgresql redis-server $*"
+    set -- etcd-server haproxy postgresql redis-server "$@"
     command -v dpkg-query >/dev/null 2>&1 && [ -n "$(packages_missing "$@")" ] || exit 0
     flock 9 # tests that run at the same time share the policy file
     new=
-    for service in etcd haproxy postgresql redis-server; do
+    for service in $services; do
         [ -e "/etc/init.d/$service" ] || new="$new $service"
     done
     policy=/usr/sbin/policy-rc.d

@@ -21,6 +21,7 @@ fuzz_targets = {
   'lcov': reports_dep,
   'call_stack': sim_dep,
   'ledger': core_dep,
+  'known_server': schema_dep,
   'message_type': sim_dep,
   'pattern': sim_dep,
   'payload_label': reports_dep,

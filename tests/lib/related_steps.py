@@ -12,6 +12,7 @@ RELATED = {
     'core/recovery': 'policy-scenarios production-sample musterd/policy/*',
     'docs': 'cli/docs cli/transcripts',
     'examples': 'example-raft cli/transcripts programs/consensus musterd/policy/*_example',
+    'examples/known-servers': 'programs/known_servers programs/whole_services',
     'live': 'live_* production-sample musterd/live/* musterd/embed/*',
     'live/admin': 'musterd/admin/*',
     'packaging': 'install/*',
@@ -47,7 +48,7 @@ RELATED = {
     'tools': 'tests/test_test_tools.py musterd/fence/* musterd/live/descendants',
     'tools/muster': 'verdicts/law_outputs cli/* programs/first_use',
     'tools/muster/new': 'programs/shell_values programs/typed_requests programs/new_scenarios '
-                        'programs/first_use',
+                        'programs/first_use programs/known_servers programs/whole_services',
     'tools/musterctl': 'musterd/admin/*',
     'trace': 'trace_stream cli/compact_traces cli/export cli/travel',
     'wrap': 'wrap/* install/api_reference',

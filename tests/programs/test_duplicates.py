@@ -71,7 +71,7 @@ def send_to_redis(*words):
 @pytest.mark.parametrize('copies, start, model', [
     (1, send_to_redis('get', 'jobs'), 'exactly-once'),
     (2, '', 'set  # not exactly-once, because `read` prints ids twice'),
-    (1, "socket.socket().connect_ex(('127.0.0.1', 5672))", HAS_QUEUE),
+    (1, "socket.socket().connect_ex(('127.0.0.1', 9092))", HAS_QUEUE),
     (1, send_to_redis('blpop', 'jobs', '0'), HAS_QUEUE)],
     ids=['store', 'repeats', 'broker', 'list'])
 def test_new_program(project, copies, start, model):

@@ -123,13 +123,6 @@ def test_three_workers_share_their_database(project, redis):
     assert 'nodes: [app1, app2, app3, redis]' in project.read('scenario.yaml')
 
 
-def test_a_database_that_is_not_installed_gets_the_lines_to_add(project, monkeypatch):
-    (project.path / 'perl').symlink_to('/usr/bin/perl')
-    monkeypatch.setenv('PATH', str(project.path))
-    assert 'Install redis-server' in new(project, 'needs=cache:6379')[0]
-    assert '# redis:\n    #   aliases: [cache]' in project.read('scenario.yaml')
-
-
 @pytest.mark.slow
 @pytest.mark.parametrize('server, query', [
     ('/usr/lib/postgresql/*/bin/postgres', 'psql -h db -U shop my-orders -c'),
@@ -144,7 +137,7 @@ def test_a_real_database_has_the_programs_login(project, server, query):
 
 
 @pytest.mark.parametrize('command, reason', [
-    (['absent'], 'absent'), ([*SERVER, 'needs=queue:5672'], 'reach queue:5672'),
+    (['absent'], 'absent'), ([*SERVER, 'needs=queue:9092'], 'reach queue:9092'),
     (['sh', '-c', r'printf "no \377\342\200\250: [config\n"; exit 3'], '[config')])
 def test_a_program_that_cannot_run_gets_a_file_and_the_reason(project, command, reason):
     output = project.passes('new', '--', *command)
@@ -299,6 +292,12 @@ def test_a_port_that_worked_later_is_no_cause_and_repeated_lines_are_folded(proj
     script = f'{LIST}; perl item_server.pl & sleep 1; {LIST}; echo; yes again | head -5; exit 1'
     output = project.fails('run', scenario(project, app={'run': ['sh', '-c', script]}))
     assert 'could not connect' not in output and '| again  [5 times]' in output
+
+
+def test_a_retried_check_lists_each_missing_file_once(project):
+    check = {'on': 'client', 'run': ['cat', '/proc/version_signature'], 'within': '1m'}
+    output = project.fails('run', scenario(project, **{'finally': [check]}))
+    assert output.count('      /proc/version_signature does not exist') == 1
 
 
 def test_the_summary_of_a_campaign_has_the_damaged_file(project):

@@ -235,6 +235,35 @@ def test_a_process_on_loopback_is_still_reached(project):
     project.passes('run', 'scenario.yaml')
 
 
+CALL = 'echo >/dev/tcp/localhost/9000'
+BANK = 'bank: PORT=9000 perl shop.pl bank\n'
+
+
+@pytest.mark.parametrize('procfile', [
+    f'release: {CALL}\nweb: perl shop.pl bank\n{BANK}',
+    f'web: {CALL} && perl shop.pl bank\n{BANK}',
+    f'release: true\nweb: until {CALL}; do sleep 1; done; perl shop.pl bank\n{BANK}',
+    f'release: echo >/dev/tcp/bank/9000\nweb: perl shop.pl bank\n{BANK}',
+    f'release: {CALL}\nweb: perl shop.pl bank\nvault: PORT=4222 perl shop.pl bank\n'
+    'bank: echo >/dev/tcp/localhost/4222 && PORT=9000 perl shop.pl bank\n'],
+    ids=['release', 'web', 'retries', 'by-name', 'chain'])
+def test_a_process_starts_before_those_that_call_it_at_their_start(project, procfile):
+    output, keys = new(project, procfile + 'worker: sleep 999\n')
+    groups = keys['cluster']['groups']
+    assert 'warning' not in output and 'nats' not in groups
+    assert 'bank' in groups['app']['after'] and groups['worker']['after'] == ['app']
+    project.passes('run', 'scenario.yaml', '--strict')
+
+
+@pytest.mark.parametrize('worker, gets_port', [
+    ('sleep 999', False), ('perl shop.pl bank', True), ('printenv PORT && sleep 999', True)])
+def test_only_a_process_that_uses_its_port_gets_one(project, worker, gets_port):
+    project.write('.env', 'MODE=debug\n')
+    output, keys = new(project, f'web: perl shop.pl bank\nworker: {worker}\n')
+    assert 'warning' not in output and ('env' in keys['cluster']['groups']['worker']) == gets_port
+    assert not any('files' in group for group in keys['cluster']['groups'].values())
+
+
 @pytest.mark.parametrize('line', [
     'worker: echo >/dev/tcp/localhost/6379 && sleep 999',
     'worker: echo >/dev/tcp/$REDIS_HOST/$REDIS_PORT && sleep 999',
@@ -263,9 +292,9 @@ def test_a_service_that_wants_a_database_url_gets_a_postgresql(project):
 
 @pytest.mark.parametrize('line, port, options', [
     ('redis-server', 6379, ''),
-    ('exec redis-server --dir d --save 60 1 --port ${NONE:-6380}', 6380, '--port 6380 --save 60 1'),
+    ('exec redis-server --dir d --save 60 1 --port ${NONE:-6380}', 6380, ' --save 60 1'),
     ('redis-server a.conf --appendfsync $SYNC >log', 7000,
-     '--port 7000 --save "" --appendonly yes --appendfsync no')])
+     ' --save "" --appendonly yes --appendfsync no')])
 def test_a_declared_redis_has_its_port_and_durability(project, line, port, options):
     if not shutil.which('redis-server'):
         pytest.skip('needs Redis')
@@ -274,7 +303,7 @@ def test_a_declared_redis_has_its_port_and_durability(project, line, port, optio
     output, keys = new(project, 'web: redis-cli -u $REDIS_URL ping && echo "got $REDIS_PORT." && '
                                 f'sleep 999\ncache: {line}\n')
     assert 'warning' not in output and printed(project, 'scenario.yaml') == {'app': str(port)}
-    assert keys['cluster']['groups']['redis']['run'][2].endswith(f'mode no {options}'.strip())
+    assert keys['cluster']['groups']['redis']['run'][2].endswith(f'--port {port}{options}')
 
 
 @pytest.mark.parametrize('options, code', [('--appendonly no --save ""', 1),
@@ -351,6 +380,16 @@ def test_groups_share_env_unless_config_has_nodes(project):
     assert 'warning' not in project.passes('lint', path)
     project.write('s.yaml', groups_only(groups, shared | {'run': ['sleep', '999']}))
     assert printed(project, path) == {'a': ' ', 'b': ' own'}
+
+
+def test_groups_share_files_like_env(project):
+    show = prints('$(cat /a) $(cat /b 2>/dev/null)')
+    own = {'files': {'/a': {'text': 'own'}, '/b': None}}
+    project.write('template', '$(MUSTER_NODE)')
+    path = project.write('s.yaml', groups_only({'x': show, 'y': show | own},
+                                               {'files': {'/a': {'text': '1'}, '/b': 'template'}}))
+    assert printed(project, path) == {'x': '1 x', 'y': 'own '}
+    assert 'warning' not in project.passes('lint', path)
 
 
 IDLE_SERVER = {'run': ['sleep', '999']}

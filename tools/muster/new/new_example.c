@@ -23,6 +23,11 @@ void muster_new_examples_use(const struct muster_embedded_file *table)
     examples = table;
 }
 
+const struct muster_embedded_file *muster_new_examples(void)
+{
+    return examples;
+}
+
 /* ---- which files ---- */
 
 /* Resolve a reference that starts with "../" in the file `from`. False if it leaves examples/. */
@@ -80,9 +85,10 @@ static bool has_text(const char *path, const char *text)
     FILE *in = fopen(path, "re");
     if (!in)
         return false;
-    while (*text && getc(in) == (unsigned char)*text)
+    int byte;
+    while ((byte = getc(in)) != EOF && *text && byte == (unsigned char)*text)
         text++;
-    const bool is_equal = !*text && getc(in) == EOF;
+    const bool is_equal = !*text && byte == EOF;
     (void)fclose(in);
     return is_equal;
 }

@@ -7,6 +7,8 @@
 
 /* Provide the examples; the table must stay valid. Without this call there are none. */
 void muster_new_examples_use(const struct muster_embedded_file *table);
+/* That table, or null. */
+const struct muster_embedded_file *muster_new_examples(void);
 
 /* Write the directory or file `name` of examples/ into `directory`, with what it refers to by
  * "../". Writes nothing if one of these files exists with other contents. Returns 0, or an exit

@@ -35,14 +35,11 @@ static const char worker_keys[] =
     "      nodes: [app1, app2, app3]\n"
     "      # Decide: when is it ready? Load starts then, and it must be ready again after faults.\n"
     "      # ready: {output: started}              # or by `port`, `url` or `command`\n"
-    "%s"
+    "      # env: {NAME: $(MUSTER_NODE)}           # variables also work in `run` and `files`\n"
     "      # If it elects a leader, adapt the patterns. Set `overlap` to the time of its lease.\n"
     "      # leads: {output: became leader, until: lost the lock, overlap: 30s}\n"
     "      # Only if no job may ever run twice; most queues repeat one after a crash:\n"
     "      # acts: {output: 'job (\\d+) done'}\n";
-
-static const char worker_env[] =
-    "      # env: {NAME: $(MUSTER_NODE)}           # variables also work in `run` and `files`\n";
 
 /* A leader that is paused or cut off believes that it leads until it hears otherwise. */
 static const char cluster_keys[] =
@@ -280,7 +277,7 @@ static void write_worker_tests(FILE *out, struct program_draft *d)
         muster_new_prepare_section(out, d->client, "tests", "tests", 0);
     muster_new_test_sections(out, find_scripts(load_scripts, d->command, "tests", &d->memory),
                              final_checks(d, "tests"), "tests");
-    fprintf(out, worker_faults, draft_database_list(d));
+    fprintf(out, worker_faults, draft_server_list(d));
 }
 
 /* The load of a server that is only known by its port. */
@@ -327,8 +324,9 @@ static void write_client_group(FILE *out, struct program_draft *d)
         fputs("      network: app  # shares its localhost, so network faults do not apply\n", out);
         files = ", /etc/hosts: {text: \"127.0.0.1 localhost app\\n\"}";
     }
-    if (d->env_path)
-        files = TEXT(d, "%s, %s: *dotenv", files, muster_document_string(d->env_path, &d->memory));
+    if (draft_has_distant_env(d))
+        files = TEXT(d, "%s, .env: null, %s: *dotenv", files,
+                     muster_document_string(d->env_path, &d->memory));
     if (files[0])
         fprintf(out, "      files: {%s}\n", files + strlen(", "));
 }
@@ -393,7 +391,7 @@ static void write_server_tests(FILE *out, struct program_draft *d)
     const char *proxied = TEXT(d, "%s%s", d->proxy == DRAFT_PROXIED ? ", app" : "",
                                draft_process_list(d, DRAFT_STUBS));
     fprintf(out, "fuzz: {nodes: [app%s%s]%s}\n", draft_process_list(d, DRAFT_OWN),
-            draft_database_list(d),
+            draft_server_list(d),
             proxied[0] ? TEXT(d, ", proxied: [%s]", proxied + strlen(", ")) : "");
     if (d->proxy == DRAFT_PROXY_REJECTS_ALL)
         fputs("timeline: [{when: prepare.works, answer: app, error: 503}]\n", out);
@@ -408,14 +406,8 @@ void draft_write_ready(FILE *out, struct muster_listener listener)
                 listener.is_loopback ? ", loopback: true" : "");
 }
 
-static void write_groups(FILE *out, struct program_draft *d)
+static void write_app(FILE *out, struct program_draft *d)
 {
-    const char *after =
-        TEXT(d, "%s%s", draft_database_list(d), draft_process_list(d, DRAFT_BEFORE_APP));
-    draft_write_placeholders(out, d);
-    fputs("cluster:\n  process: command\n", out);
-    draft_write_shared_env(out, d);
-    fputs("  groups:\n    app:\n", out);
     if (d->nodes > 1)
         fprintf(out, "      nodes: %u\n", d->nodes);
     muster_new_write_key(out, "      ", "run", draft_word_list(d, d->command));
@@ -426,17 +418,26 @@ static void write_groups(FILE *out, struct program_draft *d)
     if (d->nodes > 1)
         fputs(cluster_keys, out);
     if (d->shape == DRAFT_WORKER)
-        fprintf(out, worker_keys, d->needs_pghost ? "" : worker_env);
+        fputs(worker_keys, out);
     draft_write_ready(out, d->listener);
     if (d->restarts)
         fputs("      restart_after: 1s  # as in production, if it exits without its database\n",
               out);
-    if (after[0])
-        fprintf(out, "      after: [%s]\n", after + strlen(", "));
-    if (d->needs_pghost && d->processes == 0)
-        fputs("      env: {PGHOST: postgres}  # nodes share no Unix sockets\n", out);
+    draft_write_after(out, d, 0);
+}
+
+static void write_groups(FILE *out, struct program_draft *d)
+{
+    draft_write_placeholders(out, d);
+    fputs("cluster:\n  process: command\n", out);
+    draft_write_shared_keys(out, d);
+    fputs("  groups:\n    app:\n", out);
+    if (d->omits_app)
+        fputs("      idle: true\n", out);
+    else
+        write_app(out, d);
     draft_write_processes(out, d);
-    draft_write_databases(out, d);
+    draft_write_servers(out, d);
     for (uint32_t i = 0; d->has_stand_ins && i < d->unknowns; i++)
         if (d->unknown[i].port == 0)
             fprintf(out, "    " STAND_IN ": {idle: true, aliases: [%s]}\n", i, d->unknown[i].host);

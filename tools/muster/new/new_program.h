@@ -12,17 +12,21 @@
 #define NAME_CHARS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_.-"
 #define MUSTER_NEW_OVERLAP "  overlap: true  # two clients write at the same time\n"
 
-/* The text to store at `path` for a null-terminated command, which is to run in the current
- * directory, on so many nodes (0: it is no cluster).
- * This simulates the command a few times, and prints what it has learned on standard
- * error. The caller frees the text. It is null, after an error, if it would not load. */
-char *muster_new_program(const char *path, char *const *command, struct muster_new_client client,
-                         uint32_t nodes, const struct muster_registry *registry);
-/* Likewise for the processes of a Procfile, of which the null-terminated `stubs` stand for third
- * parties. Returns 0 and sets *ret_text, or returns an exit code after a message. */
-int muster_new_procfile(const char *path, const char *procfile, const char *const *stubs,
-                        struct muster_new_client client, const struct muster_registry *registry,
-                        char **ret_text);
+/* Lists end with null. */
+struct muster_new_input {
+    char *const *command;       /* to run in the current directory; null with a Procfile */
+    uint32_t nodes;             /* that run it; 0: it is no cluster */
+    const char *procfile;       /* its path, or null */
+    const char *const *stubs;   /* its processes that stand for third parties */
+    const char *const *servers; /* the user's files, as for known_servers_load */
+};
+
+/* Set *ret_text, which the caller frees, to the scenario to store at `path`. This simulates the
+ * programs a few times, and prints what it has learned on standard error. Returns 0, or an exit
+ * code after a message. */
+int muster_new_program(const char *path, struct muster_new_input input,
+                       struct muster_new_client client, const struct muster_registry *registry,
+                       char **ret_text);
 /* Write "key: value" as YAML, with each line after `indent`. */
 void muster_new_write_key(FILE *out, const char *indent, const char *key,
                           const struct muster_doc *value);

@@ -119,6 +119,8 @@ bool muster_new_is_harmless(const char *name, const char *value, const char *hos
     if (is_plain_word(value, strlen(value)) ||
         (is_listed(name, strlen(name), standard_variables) && strstr(standard_variables, name)))
         return true;
+    if (strcmp(name, "NODE_OPTIONS") == 0) /* none of which takes a credential, except in a URL */
+        return !strstr(value, "//") && !strstr(value, "data:") && !strchr(value, '$');
     if (is_number(value))
         return strlen(value) <= NUMBER_DIGITS && names_quantity(name);
     /* Without a slash, a password might be the name of a file by accident. */

@@ -9,8 +9,8 @@
 /* True for a value of at most two characters, a boolean, a log level or a similar common word, a
  * duration, a size, a short version, a path that exists, and addresses without a login. A longer
  * number may be a PIN, so it needs a name such as DB_PORT. Variables such as USER and LANG are
- * harmless by their name. hosts: the names that an address may have besides localhost and IP
- * addresses, as " a b ". */
+ * harmless by their name, as is NODE_OPTIONS without a URL. hosts: the names that an address may
+ * have besides localhost and IP addresses, as " a b ". */
 bool muster_new_is_harmless(const char *name, const char *value, const char *hosts);
 
 /* A replacement for `value` that a parser is likely to accept: a number for a number, and otherwise

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The databases that a Procfile starts itself. Their lines name files, users and passwords of the
- * developer's machine, so the generated groups take only the port, and the settings that decide
+/* The known servers that a Procfile starts itself. Their lines name files, users and passwords of
+ * the developer's machine, so the generated groups take only the port, and the settings that decide
  * which data survives. */
 #include "tools/muster/new/program_draft.h"
 
@@ -9,32 +9,21 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #define VARIABLE_CHARS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_"
 
-static const struct {
-    const char *const programs[3];
-    uint16_t port;
-    const char *port_option, *port_variable;
-    const char *const settings[12]; /* with '-' for '_', which all of them accept */
-} kinds[DRAFT_DATABASES] = {
-    [DRAFT_POSTGRES] = {{"postgres"}, POSTGRES_PORT, "-p", "PGPORT",
-                        {"fsync", "synchronous-commit", "full-page-writes", "wal-sync-method",
-                         "wal-writer-delay"}},
-    [DRAFT_MYSQL] = {{"mysqld", "mariadbd"}, MYSQL_PORT, "-P", "MYSQL_TCP_PORT",
-                     {"innodb-flush-log-at-trx-commit", "innodb-flush-log-at-timeout",
-                      "innodb-flush-method", "innodb-doublewrite", "skip-innodb-doublewrite",
-                      "debug-no-sync", "default-storage-engine"}},
-    [DRAFT_REDIS] = {{"redis-server"}, REDIS_PORT, "--port", "",
-                     {"appendonly", "appendfsync", "save", "no-appendfsync-on-rewrite", "maxmemory",
-                      "maxmemory-policy"}},
-};
-
 struct declaration {
     struct program_draft *d;
-    enum draft_database which;
+    const struct known_server *kind;
     const char *process, *directory;
     const struct muster_doc *env;
+    const char *separator; /* between an option and its value; with " ", that has several words */
+    struct setting {
+        const char *name, *value; /* the name has '-' for '_', which all servers accept */
+        struct setting *next;
+    } *first, **end;
+    uint16_t port;
     const char *options;
 };
 
@@ -47,14 +36,48 @@ static char **skip_to_program(char **word)
     return word;
 }
 
-enum draft_database draft_declared_database(struct program_draft *d, const char *command)
+static const char *program_of(struct program_draft *d, const char *command)
 {
     const char *program = *skip_to_program(muster_procfile_words(command, &d->memory));
-    enum draft_database which = DRAFT_POSTGRES;
-    while (which < DRAFT_DATABASES &&
-           !(program && muster_word_is_one_of(muster_path_name(program), kinds[which].programs)))
-        which++;
-    return which;
+    return program ? program : "";
+}
+
+static bool is_installed_as(struct program_draft *d, const struct known_server *kind,
+                            const char *program)
+{
+    const char *bin = draft_find_bin(d, kind), *theirs = draft_path_of(d, program);
+    const char *ours = bin ? draft_path_of(d, TEXT(d, "%s%s", bin, kind->program)) : NULL;
+    struct stat a, b;
+    return ours && theirs && stat(ours, &a) == 0 && stat(theirs, &b) == 0 && a.st_dev == b.st_dev &&
+           a.st_ino == b.st_ino;
+}
+
+/* A name does not tell servers apart: mysqld may be a link to mariadbd. */
+const struct known_server *draft_declared_kind(struct program_draft *d, const char *command)
+{
+    const char *program = program_of(d, command);
+    const struct known_server *first = NULL;
+    for (const struct known_server *k = d->known.at; k < d->known.at + d->known.count; k++) {
+        if (!known_lists(k, "procfile", "programs", muster_path_name(program)))
+            continue;
+        if (is_installed_as(d, k, program))
+            return k;
+        first = first ? first : k;
+    }
+    return first ? draft_installed_kind(d, first) : NULL;
+}
+
+const struct known_server *draft_own_server(struct program_draft *d,
+                                            const struct muster_procfile_line *line)
+{
+    const char *program = program_of(d, line->command);
+    const struct known_server *k = d->known.at, *end = k + d->known.count;
+    while (k < end && strcmp(k->program, muster_path_name(program)) != 0)
+        k++;
+    if (k < end && !strchr(program, '/') && !draft_path_of(d, program))
+        draft_warn(d, TEXT(d, "the process '%s' runs %s, which is not on the PATH; it comes with "
+                              "%s", line->name, program, k->install));
+    return k < end ? k : NULL;
 }
 
 /* Replace a whole $NAME, ${NAME} or ${NAME:-default}, if its value is known. */
@@ -77,34 +100,41 @@ static const char *expand(const struct declaration *x, const char *word)
 
 /* ---- settings ---- */
 
-/* Take NAME=VALUE, or a name and `count` words of its value. */
-static void take_setting(struct declaration *x, const char *text, char *const *words, size_t count)
+/* Append NAME=VALUE, or a name and `count` words of its value. */
+static void add_setting(struct declaration *x, const char *text, char *const *words, size_t count)
 {
     struct program_draft *d = x->d;
-    const bool is_redis = x->which == DRAFT_REDIS;
     char *rest = TEXT(d, "%s", text), *name = strsep(&rest, "=");
     const char *value = rest ? expand(x, rest) : "";
     for (char *at = name; *at; at++)
         *at = (char)(*at == '_' ? '-' : *at >= 'A' && *at <= 'Z' ? *at - 'A' + 'a' : *at);
-    for (size_t i = 0; i < count && (is_redis || !value[0]); i++)
+    for (size_t i = 0; i < count && (x->separator[0] == ' ' || !value[0]); i++)
         value = TEXT(d, "%s%s%s", value, value[0] ? " " : "",
                      expand(x, words[i] + (words[i][0] == '=')));
-    const bool is_port = strcmp(name, "port") == 0;
-    if (!is_port && !muster_word_is_one_of(name, kinds[x->which].settings))
+    *x->end = muster_memory_take(&d->memory, sizeof **x->end);
+    **x->end = (struct setting){name, value};
+    x->end = &(*x->end)->next;
+}
+
+static void take_setting(struct declaration *x, const struct setting *s)
+{
+    struct program_draft *d = x->d;
+    const bool has_words = x->separator[0] == ' ', is_port = strcmp(s->name, "port") == 0;
+    if (!is_port && !known_lists(x->kind, "procfile", "settings", s->name))
         return;
     char *end;
-    const unsigned long port = strtoul(value, &end, 10);
+    const unsigned long port = strtoul(s->value, &end, 10);
     if (is_port ? *end || port == 0 || port > UINT16_MAX
-                : value[strspn(value, is_redis ? NAME_CHARS " " : NAME_CHARS)] != 0)
+                : s->value[strspn(s->value, has_words ? NAME_CHARS " " : NAME_CHARS)] != 0)
         draft_warn(d, TEXT(d, "the process '%s' has a value for `%s` that muster cannot work out, "
                               "which is left out; add it to that server's group", x->process,
-                           name));
+                           s->name));
     else if (is_port)
-        d->database[x->which].port = (uint16_t)port;
-    else if (is_redis)
-        x->options = TEXT(d, "%s --%s %s", x->options, name, value[0] ? value : "\"\"");
+        x->port = (uint16_t)port;
+    else if (s->value[0])
+        x->options = TEXT(d, "%s --%s%s%s", x->options, s->name, x->separator, s->value);
     else
-        x->options = TEXT(d, "%s --%s%s%s", x->options, name, value[0] ? "=" : "", value);
+        x->options = TEXT(d, "%s --%s%s", x->options, s->name, has_words ? " \"\"" : "");
 }
 
 static size_t count_values(char *const *words)
@@ -116,7 +146,7 @@ static size_t count_values(char *const *words)
 }
 
 /* Returns whether the file can be read. */
-static bool take_file(struct declaration *x, const char *path)
+static bool add_file(struct declaration *x, const char *path)
 {
     path = path[0] == '/' ? path : TEXT(x->d, "%s/%s", x->directory, path);
     char *rest = muster_tool_read(fopen(path, "re"), &x->d->memory);
@@ -124,65 +154,75 @@ static bool take_file(struct declaration *x, const char *path)
     for (const char *line; (line = strsep(&rest, "\n"));) {
         char *const *words = muster_procfile_words(line, &x->d->memory);
         if (words[0])
-            take_setting(x, words[0], words + 1, count_values(words + 1));
+            add_setting(x, words[0], words + 1, count_values(words + 1));
     }
     return is_read;
 }
 
-/* The value of "-x VALUE", "-xVALUE", "--long VALUE" or "--long=VALUE" at `word`, or null. */
-static const char *value_of(char *const *word, const char *option)
+/* Append the settings of the config file that those so far name. A file in a data directory may not
+ * exist yet. */
+static void add_config(struct declaration *x)
 {
-    if (strncmp(*word, option, strlen(option)) != 0)
-        return NULL;
-    const char *rest = *word + strlen(option);
-    return !rest[0] ? word[1] : option[1] != '-' ? rest : rest[0] == '=' ? rest + 1 : NULL;
-}
-
-/* The options of the line override the file, wherever they stand. */
-static void take_config(struct declaration *x, char *const *words)
-{
-    const struct muster_doc *data = muster_doc_get(x->env, "PGDATA");
-    const char *path = x->which == DRAFT_REDIS && count_values(words) ? words[0] : NULL;
-    const char *directory = data ? data->text : NULL, *value;
-    for (char *const *word = words; *word; word++) {
-        if ((value = value_of(word, "--defaults-file")) ||
-            (value = value_of(word, "--defaults-extra-file")) ||
-            (value = value_of(word, "--config-file")) || (value = value_of(word, "--config_file")))
-            path = value;
-        else if (strncmp(*word, "config_file=", strlen("config_file=")) == 0)
-            path = *word + strlen("config_file=");
-        else if ((value = value_of(word, "-D")))
-            directory = value;
-    }
-    if (path && !take_file(x, expand(x, path)))
-        draft_warn(x->d, TEXT(x->d, "the config file of the process '%s' cannot be read, so its "
-                                    "settings are left out; add them to that server's group",
-                              x->process));
-    else if (!path && directory && x->which == DRAFT_POSTGRES) /* initdb may not have run yet */
-        (void)take_file(x, TEXT(x->d, "%s/postgresql.conf", expand(x, directory)));
-}
-
-static void take_options(struct declaration *x, char *const *word)
-{
-    for (const char *value; *word; word++) {
-        if ((value = value_of(word, kinds[x->which].port_option)))
-            take_setting(x, TEXT(x->d, "port=%s", value), NULL, 0);
-        else if (strncmp(*word, "--", 2) == 0)
-            take_setting(x, *word + 2, word + 1, count_values(word + 1));
-        else if (x->which == DRAFT_POSTGRES && (value = value_of(word, "-c")))
-            take_setting(x, value, NULL, 0);
-        else if (x->which == DRAFT_POSTGRES && strcmp(*word, "-F") == 0)
-            take_setting(x, "fsync=off", NULL, 0);
+    for (const struct muster_doc *c = known_first(x->kind, "procfile", "config"); c; c = c->next) {
+        const char *path = NULL;
+        for (const struct setting *s = x->first; s; s = s->next)
+            path = strcmp(s->name, c->key) == 0 ? s->value : path;
+        if (!path)
+            continue;
+        if (!add_file(x, TEXT(x->d, "%s%s", path, c->text)) && !c->text[0])
+            draft_warn(x->d, TEXT(x->d, "the config file of the process '%s' cannot be read, so "
+                                        "its settings are left out; add them to that server's "
+                                        "group", x->process));
+        return;
     }
 }
 
-void draft_declare_database(struct program_draft *d, const struct muster_procfile_line *line,
-                            const char *directory)
+/* A short option stands for the start of a setting, which its argument completes, or for a whole
+ * one. */
+static void add_options(struct declaration *x, char *const *word)
 {
-    const enum draft_database which = draft_declared_database(d, line->command);
-    assert(which < DRAFT_DATABASES);
-    struct declaration x = {d, which, line->name, directory, d->env, ""};
-    struct draft_group *g = &d->database[which];
+    if (count_values(word))
+        add_setting(x, "first-argument", word, 1);
+    for (; *word; word++) {
+        const struct muster_doc *meaning =
+            muster_doc_get(known_value(x->kind, "procfile", "short"), TEXT(x->d, "%.2s", *word));
+        if (strncmp(*word, "--", 2) == 0) {
+            add_setting(x, *word + 2, word + 1, count_values(word + 1));
+        } else if (meaning) {
+            const char *equals = strchr(meaning->text, '=');
+            const char *argument = equals && equals[1] ? "" : (*word)[2] ? *word + 2 : word[1];
+            add_setting(x, TEXT(x->d, "%s%s", meaning->text, argument ? argument : ""), NULL, 0);
+        }
+    }
+}
+
+/* The line overrides the config file, which overrides the variables. */
+static void take_settings(struct declaration *x, char *const *arguments)
+{
+    for (const struct muster_doc *v = known_first(x->kind, "procfile", "variables"); v; v = v->next)
+        if (muster_doc_get(x->env, v->key))
+            add_setting(x, TEXT(x->d, "%s=$%s", v->text, v->key), NULL, 0);
+    struct setting **line = x->end;
+    add_options(x, arguments);
+    struct setting **file = x->end;
+    add_config(x);
+    for (const struct setting *s = x->first; s != *line; s = s->next)
+        take_setting(x, s);
+    for (const struct setting *s = *file; s; s = s->next)
+        take_setting(x, s);
+    for (const struct setting *s = *line; s != *file; s = s->next)
+        take_setting(x, s);
+}
+
+void draft_declare_server(struct program_draft *d, const struct muster_procfile_line *line,
+                          const char *directory)
+{
+    const struct known_server *kind = draft_declared_kind(d, line->command);
+    assert(kind);
+    const char *separator = known_text(kind, "procfile", "separator");
+    const char *by_default = known_text(kind, "procfile", "by_default");
+    struct declaration x = {d, kind, line->name, directory, d->env, separator[0] ? separator : "=",
+                            .end = &x.first, kind->port, ""};
     char **word = muster_procfile_words(line->command, &d->memory);
     char **program = skip_to_program(word);
     for (; word < program; word++) {
@@ -191,20 +231,17 @@ void draft_declare_database(struct program_draft *d, const struct muster_procfil
             x.env = muster_doc_with(
                 x.env, name, muster_doc_scalar(expand(&x, *word), true, &d->memory), &d->memory);
     }
-    (void)draft_add_database(d, "localhost", kinds[which].port);
-    if (muster_doc_get(x.env, kinds[which].port_variable))
-        take_setting(&x, TEXT(d, "port=$%s", kinds[which].port_variable), NULL, 0);
-    take_config(&x, program + 1);
-    take_options(&x, program + 1);
-    g->options = g->port ? TEXT(d, " --port%c%u%s", which == DRAFT_REDIS ? ' ' : '=', g->port,
-                                x.options)
-                         : x.options;
-    if (which == DRAFT_REDIS)
-        draft_offer_redis(d);
+    take_settings(&x, program + 1);
+    struct draft_server *g = draft_add_server(d, kind, "localhost", x.port);
+    if (!g) {
+        draft_warn(d, TEXT(d, "the process '%s' is left out, because another server has its port "
+                              "%u", line->name, x.port));
+        return;
+    }
+    g->options = x.options;
     draft_note(d, TEXT(d, "the process '%s' is replaced by a server that starts empty, at port %u, "
-                          "with %s", line->name, draft_database_port(d, which),
-                       x.options[0]           ? x.options + 1
-                       : which == DRAFT_REDIS ? "its default durability, by which a crash loses "
-                                                "all writes since the last snapshot"
-                                              : "its default durability"));
+                          "with %s", line->name, x.port,
+                       x.options[0]    ? x.options + 1
+                       : by_default[0] ? TEXT(d, "its default durability, by which %s", by_default)
+                                       : "its default durability"));
 }

@@ -23,7 +23,7 @@ char *const *draft_words(struct program_draft *d, const char *line)
         !muster_word_is_one_of(words[0], of_shell))
         return words;
     /* Heroku runs bash, which also replaces itself by the last command, so that signals arrive. */
-    words[0] = TEXT(d, "%s", draft_find_program(d, "bash") ? "bash" : "sh");
+    words[0] = TEXT(d, "%s", draft_path_of(d, "bash") ? "bash" : "sh");
     words[1] = TEXT(d, "-c");
     words[2] = TEXT(d, "%s", line);
     words[3] = NULL;
@@ -50,49 +50,9 @@ static uint16_t find_missed_port(const struct draft_process *p, const struct tri
     return 0;
 }
 
-static void offer_variable(struct program_draft *d, const char *name, const char *value)
+bool draft_learn_listeners(struct program_draft *d, const struct trial *t)
 {
-    if (!muster_doc_get(d->env, name))
-        d->env = muster_doc_with(d->env, name, muster_doc_scalar(value, true, &d->memory),
-                                 &d->memory);
-}
-
-void draft_offer_redis(struct program_draft *d)
-{
-    const struct draft_group *g = &d->database[DRAFT_REDIS];
-    const unsigned port = draft_database_port(d, DRAFT_REDIS);
-    if (!g->server)
-        return;
-    offer_variable(d, "REDIS_URL", TEXT(d, "redis://%s:%u", g->host, port));
-    offer_variable(d, "REDIS_HOST", g->host);
-    offer_variable(d, "REDIS_PORT", TEXT(d, "%u", port));
-}
-
-/* A platform would provide these servers, and name them in variables. */
-static bool learn_add_ons(struct program_draft *d, const struct trial *t)
-{
-    const struct muster_doc *before = d->env;
-    const struct draft_group *postgres = &d->database[DRAFT_POSTGRES];
     bool has_changed = false;
-    if (t->uses_store && draft_find_program(d, "redis-server")) {
-        has_changed = draft_add_database(d, "localhost", REDIS_PORT);
-        draft_offer_redis(d);
-    }
-    if (t->failure[0] && t->names_database_url && (!postgres->host || postgres->options) &&
-        !muster_doc_get(d->env, "DATABASE_URL")) {
-        offer_variable(d, "DATABASE_URL", TEXT(d, "postgresql://postgres@localhost:%u/postgres",
-                                               draft_database_port(d, DRAFT_POSTGRES)));
-        (void)draft_add_database(d, "localhost", POSTGRES_PORT);
-    }
-    has_changed |= d->env != before;
-    if (d->needs_pghost)
-        offer_variable(d, "PGHOST", "postgres");
-    return has_changed;
-}
-
-bool draft_learn_processes(struct program_draft *d, const struct trial *t)
-{
-    bool has_changed = d->processes > 0 && learn_add_ons(d, t);
     for (uint32_t i = 1; i < d->processes; i++) {
         struct draft_process *p = &d->process[i];
         if (p->listener.port == 0) {
@@ -107,21 +67,75 @@ bool draft_learn_processes(struct program_draft *d, const struct trial *t)
     return has_changed;
 }
 
-/* ---- writing ---- */
+/* ---- the order of their starts ---- */
 
-/* Those that need the tables of the release step start after app, which runs that. */
-static bool precedes_app(const struct program_draft *d, const struct draft_process *p)
+uint32_t draft_process_at(const struct program_draft *d, const struct trial_address *a)
 {
-    return p->is_stub || (p->listener.port && !d->release);
+    const bool is_local = strcmp(a->host, "localhost") == 0;
+    for (uint32_t i = 0; i < d->processes && a->port; i++) {
+        const uint16_t port = (i == 0 ? d->listener : d->process[i].listener).port;
+        if (is_local ? port == a->port : strcmp(a->host, i ? d->process[i].group : "app") == 0)
+            return i;
+    }
+    return d->processes;
 }
+
+/* Whether one process is another, or needs it, directly or not. */
+static bool depends_on(const struct program_draft *d, uint32_t caller, uint32_t callee)
+{
+    bool depends = caller == callee;
+    for (uint32_t i = 0; i < d->processes && !depends; i++)
+        depends = (d->process[caller].needs >> i & 1) && depends_on(d, i, callee);
+    return depends;
+}
+
+bool draft_learn_order(struct program_draft *d, const struct trial *t)
+{
+    bool has_changed = false;
+    for (const struct trial_address *a = t->missed; a < t->missed + t->misses; a++) {
+        const uint32_t callee = draft_process_at(d, a);
+        if (callee == 0 && d->omits_app)
+            continue;
+        for (uint32_t i = 0; i < d->processes && callee < d->processes; i++) {
+            if (!(a->callers >> i & 1) || depends_on(d, callee, i) || depends_on(d, i, callee))
+                continue;
+            d->process[i].needs |= 1U << callee;
+            has_changed = true;
+        }
+    }
+    return has_changed;
+}
+
+/* Unless a trial has shown otherwise, a process may need the tables of the release step, and so
+ * starts after app, which runs that. */
+static bool precedes_app(const struct program_draft *d, uint32_t index)
+{
+    for (uint32_t i = 0; i < d->processes; i++) {
+        const struct draft_process *p = &d->process[i];
+        const bool is_early = p->is_stub || (p->listener.port && !d->release);
+        if ((i == 0 || (is_early && !depends_on(d, i, 0))) && depends_on(d, i, index))
+            return true;
+    }
+    return false;
+}
+
+void draft_write_after(FILE *out, struct program_draft *d, uint32_t index)
+{
+    const char *after = index == 0 || precedes_app(d, index) ? draft_server_list(d) : ", app";
+    for (uint32_t i = 1; i < d->processes; i++)
+        if (index == 0 ? precedes_app(d, i) : d->process[index].needs >> i & 1)
+            after = TEXT(d, "%s, %s", after, d->process[i].group);
+    if (after[0])
+        fprintf(out, "      after: [%s]\n", after + strlen(", "));
+}
+
+/* ---- writing ---- */
 
 const char *draft_process_list(struct program_draft *d, enum draft_choice which)
 {
     const char *list = "";
     for (const struct draft_process *p = d->process + 1; p < d->process + d->processes; p++)
-        if (which == DRAFT_BEFORE_APP ? precedes_app(d, p)
-            : which == DRAFT_STUBS    ? p->is_stub && p->listener.port
-                                      : !p->is_stub)
+        if (which == DRAFT_STUBS ? p->is_stub && p->listener.port : !p->is_stub)
             list = TEXT(d, "%s, %s", list, p->group);
     return list;
 }
@@ -135,28 +149,43 @@ void draft_write_placeholders(FILE *out, const struct program_draft *d)
     muster_new_write_key(out, "", "env", d->placeholders);
 }
 
-void draft_write_shared_env(FILE *out, const struct program_draft *d)
+bool draft_has_distant_env(const struct program_draft *d)
 {
+    return d->env_path && strcmp(d->env_path, ".env") != 0;
+}
+
+void draft_write_shared_keys(FILE *out, const struct program_draft *d)
+{
+    if (muster_doc_child(d->env, 0) || d->env_path)
+        fputs("  config:  # of every group\n", out);
     if (muster_doc_child(d->env, 0))
-        fputs("  config:\n    env:  # of every group\n", out);
+        fputs("    env:\n", out);
     for (const struct muster_doc *one = muster_doc_child(d->env, 0); one; one = one->next)
         if (muster_doc_get(d->placeholders, one->key))
             fprintf(out, "      %s: '${%s}'\n", one->key, one->key);
         else
             muster_new_write_key(out, "      ", one->key, one);
+    if (d->env_path)
+        fprintf(out, "    files:\n      .env:%s  # hides the real file\n        text: %s\n",
+                draft_has_distant_env(d) ? " &dotenv" : "",
+                muster_doc_child(d->env_lines, 0) ? "|" : "''");
+    for (const struct muster_doc *one = muster_doc_child(d->env_lines, 0); one; one = one->next)
+        fprintf(out, "          %s\n", one->text);
 }
 
-/* The first process has the template, to which the other groups refer. */
-static void write_env_file(FILE *out, const struct program_draft *d, uint32_t index)
+static bool has_local_server(struct program_draft *d, uint16_t port)
 {
-    if (index > 0) {
-        fputs("      files: {.env: *dotenv}\n", out);
-        return;
-    }
-    fprintf(out, "      files:\n        .env: &dotenv  # hides the real file\n          text: %s\n",
-            muster_doc_child(d->env_lines, 0) ? "|" : "''");
-    for (const struct muster_doc *one = muster_doc_child(d->env_lines, 0); one; one = one->next)
-        fprintf(out, "            %s\n", one->text);
+    const struct draft_server *g = draft_server_at(d, port);
+    return g && g->bin && strcmp(g->host, "localhost") == 0;
+}
+
+static bool gets_port(const struct program_draft *d, uint32_t index)
+{
+    const struct draft_process *p = &d->process[index];
+    bool gets = index == 0 || !d->omits_ports || p->listener.port == p->offered_port;
+    for (char *const *word = p->command; *word; word++)
+        gets |= strstr(*word, "$PORT") || strstr(*word, "${PORT");
+    return gets;
 }
 
 void draft_write_process_keys(FILE *out, struct program_draft *d, uint32_t index)
@@ -164,36 +193,36 @@ void draft_write_process_keys(FILE *out, struct program_draft *d, uint32_t index
     const struct draft_process *p = &d->process[index];
     const struct muster_listener l = index == 0 ? d->listener : p->listener;
     const char *aliases = index == 0 && p->group ? TEXT(d, ", %s", p->group) : "";
-    if (l.port && !l.is_loopback && !d->shares_network && !is_listening(d, l.port, index))
+    if (l.port && !l.is_loopback && !d->shares_network && !is_listening(d, l.port, index) &&
+        !has_local_server(d, l.port))
         aliases = TEXT(d, "%s, 'localhost:%u'", aliases, l.port);
     if (index == 0 && d->release)
         muster_new_write_key(out, "      ", "setup", draft_word_list(d, d->release));
     if (d->directory)
         muster_new_write_key(out, "      ", "directory",
                              muster_doc_scalar(d->directory, true, &d->memory));
-    fprintf(out, "      env: {PORT: %u}\n", p->offered_port);
+    if (gets_port(d, index))
+        fprintf(out, "      env: {PORT: %u}\n", p->offered_port);
     if (aliases[0])
         fprintf(out, "      aliases: [%s]\n", aliases + strlen(", "));
     if (index > 0 && d->shares_network)
         fputs("      network: app  # shares its localhost, so network faults do not apply\n", out);
-    if (d->env_path)
-        write_env_file(out, d, index);
 }
 
 void draft_write_processes(FILE *out, struct program_draft *d)
 {
     for (uint32_t i = 1; i < d->processes; i++) {
         const struct draft_process *p = &d->process[i];
-        const char *after = precedes_app(d, p) ? draft_database_list(d) : ", app";
         fprintf(out, "    %s:%s\n", p->group,
                 p->is_stub ? "  # a third party: it keeps its state, but its connections break"
                            : "");
         muster_new_write_key(out, "      ", "run", draft_word_list(d, p->command));
         draft_write_process_keys(out, d, i);
         draft_write_ready(out, p->listener);
-        if (d->restarts && !p->is_stub)
+        if (d->omits_app) /* without the release step, it may exit */
+            fputs("      restart_after: 1h\n", out);
+        else if (d->restarts && !p->is_stub)
             fputs("      restart_after: 1s\n", out);
-        if (after[0])
-            fprintf(out, "      after: [%s]\n", after + strlen(", "));
+        draft_write_after(out, d, i);
     }
 }

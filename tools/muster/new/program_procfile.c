@@ -19,6 +19,7 @@
 
 #define FIRST_PORT     5000 /* as in foreman and honcho */
 #define PORT_STEP      100
+#define SHORT_PATH     3 /* with its '/' */
 #define PLACEHOLDER    "placeholder"
 #define LOWER_CASE     "abcdefghijklmnopqrstuvwxyz"
 #define VARIABLE_CHARS LOWER_CASE "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_"
@@ -33,8 +34,17 @@ static int refuse_unreadable(const char *path)
 
 /* ---- .env ---- */
 
-/* A URL keeps a harmless host and port, so that the trials still find the server that it names.
- * The generated Redis would refuse a login. */
+static bool refuses_logins(const struct program_draft *d, const char *url)
+{
+    for (const struct known_server *kind = d->known.at; kind < d->known.at + d->known.count; kind++)
+        for (const struct muster_doc *s = known_first(kind, "schemes", NULL); s; s = s->next)
+            if (strncmp(url, s->text, strlen(s->text)) == 0)
+                return kind->refuses_logins;
+    return false;
+}
+
+/* A URL keeps a harmless host and port, so that the trials still find the server that it names, and
+ * a path as short as the number of a Redis database. */
 static const char *placeholder_for(struct program_draft *d, const char *value, const char *hosts)
 {
     const int scheme = (int)muster_new_scheme_size(value);
@@ -44,10 +54,11 @@ static const char *placeholder_for(struct program_draft *d, const char *value, c
     if (scheme == 0 || size == 0 || strcspn(value, "?#") < (size_t)(host - value) ||
         !muster_new_is_harmless("", TEXT(d, "%.*s%.*s", scheme, value, size, host), hosts))
         return muster_new_placeholder(value, PLACEHOLDER, &d->memory);
-    const bool is_redis = strncmp(value, "redis", strlen("redis")) == 0;
+    const int path = host[size] == '/' ? (int)strcspn(host + size, "?#") : 0;
     return TEXT(d, "%.*s%s%.*s%s", scheme, value,
-                login_end && !is_redis ? PLACEHOLDER ":" PLACEHOLDER "@" : "", size, host,
-                host[size] && !is_redis ? "/" PLACEHOLDER : "");
+                login_end && !refuses_logins(d, value) ? PLACEHOLDER ":" PLACEHOLDER "@" : "",
+                size + (path <= SHORT_PATH ? path : 0), host,
+                path <= SHORT_PATH ? "" : "/" PLACEHOLDER);
 }
 
 /* The line of the nodes' .env. Loaders differ in how they treat quotes, so it keeps the user's,
@@ -83,12 +94,14 @@ static int read_env(struct program_draft *d, const char *path, const char *direc
                     const struct muster_procfile *p)
 {
     const char *text = muster_tool_read(fopen(path, "re"), &d->memory);
-    const char *hosts = " app postgres mysql redis ", *names = "", *bad_lines = "";
+    const char *hosts = " app ", *names = "", *bad_lines = "";
     if (!text) /* a Python environment may have that name */
         return errno == ENOENT || errno == EISDIR ? 0 : refuse_unreadable(path);
     d->env_path = muster_path_from("here", TEXT(d, "%s/.env", directory), &d->memory);
     for (uint32_t i = 0; i < p->count; i++)
         hosts = TEXT(d, "%s%s ", hosts, p->line[i].name);
+    for (uint32_t i = 0; i < d->known.count; i++)
+        hosts = TEXT(d, "%s%s ", hosts, d->known.at[i].group);
     for (const struct muster_env_variable *v = muster_env_file_parse(text, &d->memory); v;
          v = v->next) {
         if (!v->name || !v->name[0] || v->name[strspn(v->name, VARIABLE_CHARS)] ||
@@ -113,16 +126,19 @@ static int read_env(struct program_draft *d, const char *path, const char *direc
 
 /* ---- processes ---- */
 
-static bool is_taken(const struct program_draft *d, const char *name)
+bool draft_is_taken(const struct program_draft *d, const char *name)
 {
     static const char *const reserved[] = {
-        "app", "client", "postgres", "mysql", "redis", "store", "localhost", "nodes", "all", "any",
-        "leader", "follower", "followers", "minority", "majority", "busiest", "standby", NULL};
+        "app", "client", "store", "localhost", "nodes", "all", "any", "leader", "follower",
+        "followers", "minority", "majority", "busiest", "standby", NULL};
     for (const char *const *word = reserved; *word; word++)
         if (strcasecmp(name, *word) == 0)
             return true;
     for (uint32_t i = 0; i < d->processes; i++)
         if (d->process[i].group && strcasecmp(name, d->process[i].group) == 0)
+            return true;
+    for (uint32_t i = 0; i < d->servers; i++)
+        if (strcasecmp(name, d->server[i].group) == 0)
             return true;
     return false;
 }
@@ -133,26 +149,27 @@ static void add_process(struct program_draft *d, const struct muster_procfile_li
     const bool is_main = d->processes == 0;
     const char *name = isalpha((unsigned char)line->name[0]) ? line->name
                                                              : TEXT(d, "process-%s", line->name);
-    while (is_taken(d, name) && !is_main)
+    while (draft_is_taken(d, name) && !is_main)
         name = TEXT(d, "%s-process", name);
     if (strcmp(is_main ? "app" : name, line->name) != 0)
         draft_note(d, TEXT(d, "the process '%s' is the group '%s'", line->name,
                            is_main ? "app" : name));
-    d->process[d->processes] = (struct draft_process){
-        is_taken(d, name) ? NULL : name, draft_words(d, line->command), .is_stub = is_stub};
+    d->process[d->processes] =
+        (struct draft_process){draft_is_taken(d, name) ? NULL : name, draft_words(d, line->command),
+                               .kind = draft_own_server(d, line), .is_stub = is_stub};
     d->processes++;
 }
 
-/* A Procfile for development may start the database, with its files in the project. The first line
- * of each kind gives way to the generated group; another one runs as it is written. */
+/* A Procfile for development may start a known server, with its files in the project. The first
+ * line of each kind gives way to the generated group; another one runs as it is written. */
 static bool is_replaced(struct program_draft *d, const struct muster_procfile *p,
                         const struct muster_procfile_line *line)
 {
-    const enum draft_database which = draft_declared_database(d, line->command);
-    const struct muster_procfile_line *first = p->line;
-    while (first < line && draft_declared_database(d, first->command) != which)
-        first++;
-    return which != DRAFT_DATABASES && first == line;
+    const struct known_server *kind = draft_declared_kind(d, line->command);
+    for (const struct muster_procfile_line *other = p->line; kind && other < line; other++)
+        if (draft_declared_kind(d, other->command) == kind)
+            return false;
+    return kind;
 }
 
 static bool check_stubs(const struct muster_procfile *p, const char *path, const char *const *stubs)
@@ -240,6 +257,6 @@ int draft_read_procfile(struct program_draft *d, const char *path, const char *c
     assign_ports(d);
     for (const struct muster_procfile_line *line = p.line; line < p.line + p.count; line++)
         if (code == 0 && is_replaced(d, &p, line))
-            draft_declare_database(d, line, directory);
+            draft_declare_server(d, line, directory);
     return code;
 }

@@ -2,27 +2,25 @@
 /* Learns what a program needs by running drafts of its scenario, until nothing new turns up. */
 #include "tools/muster/new/program_draft.h"
 
-#include "config/yaml/inert_text.h"
-#include "config/yaml/path_beside.h"
 #include "sim/document/mentioned_variables.h"
 #include "tools/muster/cli/options.h"
+#include "tools/muster/new/outside_values.h"
 
 #include <ctype.h>
-#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define COMMENT_WIDTH 96
 #define SLOW_START    (45 * MUSTER_SECOND) /* the longest preparation after readiness */
 #define TIMEOUT_MAX    10 /* seconds */
 #define TIMEOUT_FACTOR 4  /* over the slowest operation; a list grows with each write */
-#define COSTLY_RUN    (10 * MUSTER_SECOND)      /* of CPU time */
-#define SLOW_COMMAND  (40 * MUSTER_MILLISECOND) /* of CPU time; curl takes far less */
+#define PROCESS_START (10 * MUSTER_SECOND) /* until a process listens */
 
 struct survey {
     struct program_draft draft;
     const struct muster_registry *registry;
     struct trial trial; /* the latest */
+    uint16_t sought[TRIAL_LIST_MAX]; /* ports that the processes have been started for */
+    uint32_t searches;
 };
 
 /* Also by the ports of AMQP, MQTT, NATS, Kafka, STOMP, Pulsar, NSQ and beanstalkd. */
@@ -40,6 +38,8 @@ static bool has_queue(const struct program_draft *d, const struct trial *t)
     bool has = t->uses_queue;
     for (uint32_t i = 0; i < t->misses; i++)
         has |= is_broker(&t->missed[i]);
+    for (uint32_t i = 0; i < d->servers; i++)
+        has |= d->server[i].kind->is_queue;
     for (uint32_t i = 0; i < d->processes; i++)
         has |= muster_new_suggests_queue(d->process[i].group);
     return has;
@@ -49,11 +49,14 @@ static bool has_queue(const struct program_draft *d, const struct trial *t)
 static void try_draft(struct survey *x, struct trial *ret)
 {
     char *text = draft_text(&x->draft);
-    const struct trial_goal goal = {
+    struct trial_goal goal = {
         x->draft.shape == DRAFT_ALONE, muster_new_find_port(x->draft.client),
         .others = x->draft.processes > 0 ? x->draft.processes - 1 : 0, x->draft.shares_network,
-        draft_database_port(&x->draft, DRAFT_POSTGRES),
-        draft_database_port(&x->draft, DRAFT_MYSQL)};
+        x->draft.omits_app ? PROCESS_START : 0, &x->draft.known};
+    for (uint32_t i = 0; i < x->draft.servers; i++) {
+        goal.server[i].kind = x->draft.server[i].kind;
+        goal.server[i].port = x->draft.server[i].port;
+    }
     muster_trial_run(x->draft.path, text, x->registry, goal, ret);
     free(text);
     if (x->draft.client.why_twice)
@@ -68,7 +71,7 @@ static void try_draft(struct survey *x, struct trial *ret)
 
 /* ---- what it tries to reach ---- */
 
-static const struct trial_address *find_unknown(const struct program_draft *d, const char *host)
+const struct trial_address *draft_find_unknown(const struct program_draft *d, const char *host)
 {
     for (uint32_t i = 0; i < d->unknowns; i++)
         if (strcmp(d->unknown[i].host, host) == 0)
@@ -90,33 +93,75 @@ static bool learn_remote_ports(struct survey *x)
             if (strcmp(a->host, TEXT(d, STAND_IN, i)) != 0)
                 continue;
             d->unknown[i].port = a->port;
-            has_added |= draft_add_database(d, d->unknown[i].host, a->port);
+            has_added |= draft_add_server_at(d, d->unknown[i].host, a->port);
         }
     }
     return has_added;
 }
 
 /* Returns whether the draft has changed. Each change happens once, so the survey ends. */
-static bool learn_dependencies(struct survey *x)
+static bool learn_from(struct survey *x, const struct trial *t)
 {
     struct program_draft *d = &x->draft;
-    const struct trial *t = &x->trial;
     const uint32_t unknowns = d->unknowns;
-    bool has_changed = draft_learn_logins(d, t);
+    bool has_changed = draft_learn_listeners(d, t);
+    if (t->failure[0] || !t->ready || d->omits_app)
+        has_changed |= draft_learn_order(d, t);
     for (const struct trial_address *a = t->missed; a < t->missed + t->misses; a++) {
-        if (strcmp(a->host, "localhost") == 0)
-            has_changed |= draft_add_database(d, a->host, a->port);
-        else if (a->port == 0 && !find_unknown(d, a->host) && d->unknowns < TRIAL_LIST_MAX)
+        if (strcmp(a->host, "localhost") == 0 && draft_process_at(d, a) == d->processes)
+            has_changed |= draft_add_server_at(d, a->host, a->port);
+        else if (a->port == 0 && !draft_find_unknown(d, a->host) && d->unknowns < TRIAL_LIST_MAX)
             d->unknown[d->unknowns++] = *a;
     }
-    if (t->misses_postgres_socket && !d->database[DRAFT_POSTGRES].host) {
-        d->needs_pghost = true;
-        has_changed |= draft_add_database(d, "postgres", POSTGRES_PORT);
-    }
-    if (t->misses_mysql_socket)
-        has_changed |= draft_add_database(d, "localhost", MYSQL_PORT);
-    has_changed |= draft_learn_processes(d, t);
+    has_changed |= draft_learn_servers(d, t);
     return (d->unknowns > unknowns && learn_remote_ports(x)) || has_changed;
+}
+
+/* Start the other processes without app, whose failure would end the trial, until one listens at
+ * this address. They may first need each other, or servers. */
+static bool search_processes(struct survey *x, const struct trial_address *a)
+{
+    struct program_draft *d = &x->draft;
+    const enum draft_shape shape = d->shape;
+    bool has_changed = false, goes_on = true;
+    struct trial t;
+    d->shape = DRAFT_ALONE;
+    d->omits_app = true;
+    while (goes_on && draft_process_at(d, a) == d->processes) {
+        try_draft(x, &t);
+        goes_on = learn_from(x, &t);
+        has_changed |= goes_on;
+        goes_on &= !t.is_slow && !draft_kind_at(d, a->port);
+    }
+    d->omits_app = false;
+    d->shape = shape;
+    return has_changed;
+}
+
+/* Whether a port of localhost may be that of a process which has not had the time to listen. The
+ * first search would have found a known server. */
+static bool is_worth_a_search(struct survey *x, const struct trial_address *a)
+{
+    struct program_draft *d = &x->draft;
+    bool is_worth = d->processes > 1 && strcmp(a->host, "localhost") == 0 &&
+                    draft_process_at(d, a) == d->processes && x->searches < TRIAL_LIST_MAX &&
+                    (x->searches == 0 || !draft_kind_at(d, a->port));
+    for (uint32_t i = 0; i < x->searches; i++)
+        is_worth &= x->sought[i] != a->port;
+    return is_worth;
+}
+
+static bool learn_dependencies(struct survey *x)
+{
+    const struct trial *t = &x->trial;
+    bool has_changed = draft_learn_listeners(&x->draft, t);
+    for (uint32_t i = 0; i < t->misses && (t->failure[0] || !t->ready); i++) {
+        if (!is_worth_a_search(x, &t->missed[i]))
+            continue;
+        x->sought[x->searches++] = t->missed[i].port;
+        has_changed |= search_processes(x, &t->missed[i]);
+    }
+    return learn_from(x, t) || has_changed;
 }
 
 /* A whole service is costly to start. Once it runs, the trial with its client learns the rest. */
@@ -261,17 +306,29 @@ static void wait_for_preparation(struct survey *x)
         settle(x);
 }
 
+/* A process that does not listen at $PORT may still insist on that variable. */
+static void omit_ports(struct survey *x)
+{
+    struct program_draft *d = &x->draft;
+    d->omits_ports = d->processes > 1;
+    settle(x);
+    if (!d->omits_ports || !x->trial.has_exited)
+        return;
+    d->omits_ports = false;
+    settle(x);
+}
+
 static void fit_client(struct survey *x)
 {
     struct program_draft *d = &x->draft;
-    settle(x);
+    omit_ports(x);
     allow_slow_operations(x);
     move_steps_to_client(x);
     const unsigned status = x->trial.http_status;
     if (!x->trial.failure[0] || !x->trial.ready)
         return;
     if (!d->client.write && d->request == DRAFT_HTTP_SUCCESS && status < 500) {
-        d->request = status && draft_find_program(d, "curl") ? DRAFT_HTTP_ANY : DRAFT_EMPTY_LINE;
+        d->request = status && draft_path_of(d, "curl") ? DRAFT_HTTP_ANY : DRAFT_EMPTY_LINE;
         settle(x);
     } else if (d->client.write && !d->client.is_local && d->nodes <= 1) {
         /* The command may default to localhost, or the server may trust only that. */
@@ -336,160 +393,9 @@ static void try_proxy(struct survey *x)
     d->proxy = t.has_written ? DRAFT_PROXY_IS_IGNORED : t.is_slow ? DRAFT_NO_PROXY : DRAFT_PROXIED;
 }
 
-/* ---- telling the user ---- */
+/* ---- the whole survey ---- */
 
-void draft_note(const struct program_draft *d, const char *text)
-{
-    if (text)
-        muster_inert_printf(stderr, "%s: note: %s\n", d->path, text);
-}
-
-void draft_warn(struct program_draft *d, const char *text)
-{
-    char *rest = TEXT(d, "Warning: %s", text);
-    muster_inert_printf(stderr, "%s: warning: %s\n", d->path, text);
-    muster_inert_comment(rest);
-    while (*rest) {
-        size_t size = strcspn(rest, " \n");
-        while (rest[size] == ' ' && size + 1 + strcspn(rest + size + 1, " \n") <= COMMENT_WIDTH)
-            size += 1 + strcspn(rest + size + 1, " \n");
-        d->comments = TEXT(d, "%s# %.*s\n", d->comments, (int)size, rest);
-        rest += size + (rest[size] != 0);
-    }
-}
-
-const char *draft_describe_stop(struct program_draft *d, const struct trial *t)
-{
-    return TEXT(d, "the trial run was stopped after %.1f s of CPU time, at %.2f s of virtual time, "
-                   "so this file may be incomplete; `muster new --cpu-time T` allows more",
-                (double)t->cpu / MUSTER_SECOND, (double)t->reached / MUSTER_SECOND);
-}
-
-char *draft_keep_if_valid(const struct program_draft *d, char *text,
-                          const struct muster_registry *registry)
-{
-    struct muster_memory m = {0};
-    struct muster_diagnostics *errors = muster_memory_take(&m, sizeof *errors);
-    struct muster_sources sources = {0};
-    muster_source_add(&sources, d->path, text, strlen(text));
-    muster_scenario_free(muster_scenario_load(d->path, &sources, registry, errors));
-    if (errors->errors > 0) {
-        muster_diagnostics_print(errors, stderr);
-        muster_inert_printf(stderr, "%s: error: it would not load, so it is not written; change "
-                                    "the arguments that these lines come from\n", d->path);
-        free(text);
-        text = NULL;
-    }
-    muster_sources_free(&sources);
-    muster_memory_free(&m);
-    return text;
-}
-
-/* Commands that are most of the programs' work leave a campaign few inputs. */
-static void offer_connected_client(struct program_draft *d, const struct trial *t)
-{
-    if (!d->client.write || !d->listener.port || d->client.consumes || t->operations == 0 ||
-        t->commands_cpu <= t->programs_cpu / 2 || t->commands_cpu / t->operations < SLOW_COMMAND)
-        return;
-    draft_note(
-        d, TEXT(d, "starting `write` and `read` is most of a run: %" PRIu64 " ms of CPU time for "
-                   "each operation. A client that stays connected starts once. `muster new "
-                   "--example client .` writes one to adapt; then run a file beside this one "
-                   "that has:\n"
-                   "    include: %s\n"
-                   "    cluster: {groups: {client: {idle: false, run: [python3, "
-                   "client/client.py, '%s:%u']}}}\n"
-                   "    workload: {write: null, read: null, %s}",
-                t->commands_cpu / t->operations / MUSTER_MILLISECOND,
-                strcmp(d->path, "-") == 0 ? "FILE" : muster_path_name(d->path),
-                d->client.is_local || d->nodes > 1 ? "localhost" : "app", d->listener.port,
-                muster_new_uses_keys(d->client) ? "operations: {read: 1, write: 1}"
-                                                : "within: null, overlap: null"));
-}
-
-static void report_dependencies(struct program_draft *d, const struct trial *t)
-{
-    for (enum draft_database i = DRAFT_POSTGRES; i < DRAFT_DATABASES; i++)
-        draft_note(d, draft_describe_database(d, i));
-    for (uint32_t i = 0; i < t->misses; i++) {
-        if (t->is_slow && t->missed[i].port) /* that server may just not have started yet */
-            continue;
-        const struct trial_address *name = find_unknown(d, t->missed[i].host);
-        const struct trial_address *a = name ? name : &t->missed[i];
-        if (draft_has_database(d, a->host, a->port))
-            continue;
-        const char *key = strcmp(a->host, "localhost") == 0 ? "network: app"
-                          : t->missed[i].port ? TEXT(d, "network: %s", a->host)
-                                              : TEXT(d, "aliases: [%s]", a->host);
-        draft_warn(d,
-                   TEXT(d, "%s tries to reach %s%s, which is not in the simulation. If it needs "
-                           "that server, add a group: `other: {run: [PROGRAM], %s}`",
-                        d->processes > 1 ? "a process" : "app", a->host,
-                        a->port ? TEXT(d, ":%u", a->port) : "", key));
-    }
-    if (t->misses_postgres_socket || t->misses_mysql_socket)
-        draft_warn(d,
-                   "app looks for its database at a Unix socket, which nodes do not share; make it "
-                   "connect over TCP");
-}
-
-static void report(struct program_draft *d, const struct trial *t)
-{
-    if (d->ready > 0 && !d->listener.port)
-        draft_note(d, "the commands do not use the network, so they run on app's own node");
-    else if (d->ready > 0)
-        draft_note(
-            d, TEXT(d, "app listens on port %u after %" PRIu64 " ms", d->listener.port,
-                    d->ready / MUSTER_MILLISECOND));
-    else if (t->is_slow && !d->listener.port)
-        draft_warn(d, "app had not opened a TCP port when the trial run was stopped. If it is a "
-                      "server, name its port in '--write', as in app:8000, or allow more time");
-    else if (!t->failure[0] && !t->is_slow)
-        draft_note(
-            d, d->shape == DRAFT_WORKER
-                   ? "app opens no TCP port, so the scenario runs three copies as workers"
-               : d->client.write ? "app opens no TCP port, so the commands run on its own node"
-                                 : "app opens no TCP port, so it gets no requests");
-    if (t->prepared)
-        draft_note(
-            d, TEXT(d, "it is prepared after %.1f s: %s", (double)t->prepared / MUSTER_SECOND,
-                    t->waited_for));
-    if (d->client.consumes)
-        draft_note(d, "`read` takes the ids away, so the model is `queue`");
-    if (d->listener.is_ipv6_only)
-        draft_warn(d,
-                   "app listens only on IPv6, which `ready.port` cannot probe; make it listen on "
-                   "0.0.0.0");
-    else if (d->client.is_local && d->listener.port)
-        draft_note(
-            d, "the client connects over localhost, where there are no network faults. For those, "
-               "make app serve other hosts on 0.0.0.0, and address it as 'app'");
-    if (d->shares_network)
-        draft_note(d, "a process listens only on localhost, so all share one address, and there "
-                      "are no network faults between them. For those, make it listen on 0.0.0.0");
-    report_dependencies(d, t);
-    if (d->proxy == DRAFT_PROXY_IS_IGNORED)
-        draft_warn(d,
-                   "`write` exits with 0 even if it gets HTTP status 503, so an error would look "
-                   "like lost data; make it fail, as `curl -f` does");
-    if (t->is_slow)
-        draft_warn(d, draft_describe_stop(d, t));
-    else if (t->cpu >= COSTLY_RUN)
-        draft_note(
-            d, TEXT(d, "a run takes %" PRIu64 " s of CPU time, so a campaign of a minute tries "
-                       "few faults; give `muster fuzz` more --cpu-time", t->cpu / MUSTER_SECOND));
-    offer_connected_client(d, t);
-    if (t->failure[0])
-        draft_warn(d, TEXT(d, "the scenario does not pass yet: %s", t->failure));
-    if (t->failure[0] && !t->ready)
-        draft_note(
-            d, "the program must stay in the foreground, and gets your shell's variables only if "
-               "you set them under `env`");
-    if (d->shape == DRAFT_SERVER && !d->client.write)
-        draft_note(d, "to check that acknowledged data survives faults, add --write and --read");
-}
-
-/* Returns the text, as muster_new_program does. */
+/* Returns the text, or null after an error. */
 static char *survey(struct survey *x)
 {
     struct program_draft *d = &x->draft;
@@ -509,26 +415,37 @@ static char *survey(struct survey *x)
     fit_timeout(d, &x->trial);
     if (d->nodes <= 1)
         try_proxy(x);
-    report(d, &x->trial);
-    d->restarts = draft_database_list(d)[0] || x->trial.uses_store || d->processes > 0;
+    draft_report(d, &x->trial);
+    d->restarts = draft_server_list(d)[0] || x->trial.uses_store || d->processes > 0;
     return draft_keep_if_valid(d, draft_text(d), x->registry);
 }
 
-char *muster_new_program(const char *path, char *const *command, struct muster_new_client client,
-                         uint32_t nodes, const struct muster_registry *registry)
+/* Nodes do not inherit NODE_OPTIONS, without which a program may not even load. */
+static void copy_node_options(struct program_draft *d)
 {
-    struct survey x = {{path, command, client, nodes, .comments = ""}, registry};
-    char *text = survey(&x);
-    muster_memory_free(&x.draft.memory);
-    return text;
+    static const char name[] = "NODE_OPTIONS";
+    const char *value = getenv(name);
+    if (!value || !value[0] || muster_doc_get(d->env, name))
+        return;
+    if (!muster_new_is_harmless(name, value, " ")) {
+        draft_warn(d, TEXT(d, "your shell's %s may have a credential, so it is left out; if the "
+                              "program needs it, set it under `cluster.config.env`", name));
+        return;
+    }
+    draft_offer_variable(d, name, value);
+    draft_note(d, TEXT(d, "the scenario has your shell's %s", name));
 }
 
-int muster_new_procfile(const char *path, const char *procfile, const char *const *stubs,
-                        struct muster_new_client client, const struct muster_registry *registry,
-                        char **ret_text)
+int muster_new_program(const char *path, struct muster_new_input input,
+                       struct muster_new_client client, const struct muster_registry *registry,
+                       char **ret_text)
 {
-    struct survey x = {{path, NULL, client, .comments = ""}, registry};
-    int code = draft_read_procfile(&x.draft, procfile, stubs);
+    struct survey x = {{path, input.command, client, input.nodes, .comments = ""}, registry};
+    int code = known_servers_load(&x.draft.known, input.servers, &x.draft.memory);
+    if (code == 0 && input.procfile)
+        code = draft_read_procfile(&x.draft, input.procfile, input.stubs);
+    if (code == 0)
+        copy_node_options(&x.draft);
     if (code == 0 && !(*ret_text = survey(&x)))
         code = MUSTER_EXIT_INVALID;
     muster_memory_free(&x.draft.memory);

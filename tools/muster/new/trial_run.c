@@ -30,6 +30,7 @@
 #define MEASURE_EVERY (50 * MUSTER_MILLISECOND) /* of real time, because measuring is slow */
 #define EPMD_PORT     4369                      /* Erlang starts that helper before any server */
 #define EPHEMERAL_MIN 32768                     /* such a port differs in the next run */
+#define REDIS_PORT    6379
 #define PAYLOAD_MAX   512
 #define OBSERVED      0 /* the node */
 
@@ -112,7 +113,8 @@ static bool take_name(char name[static TRIAL_NAME_SIZE], const char *text, const
     return true;
 }
 
-static void note_attempt(struct trial *t, const char *host, uint64_t port, bool has_failed)
+static void note_attempt(struct trial *t, uint32_t node, const char *host, uint64_t port,
+                         bool has_failed)
 {
     struct trial_address *a = t->missed, *end = a + t->misses;
     while (a < end && (a->port != port || strcmp(a->host, host) != 0))
@@ -120,8 +122,10 @@ static void note_attempt(struct trial *t, const char *host, uint64_t port, bool 
     if (a < end && !has_failed) {
         *a = t->missed[--t->misses];
     } else if (a == end && has_failed && t->misses < TRIAL_LIST_MAX) {
-        a->port = (uint16_t)port;
+        *a = (struct trial_address){.port = (uint16_t)port, .callers = 1U << node};
         t->misses += take_name(a->host, host, "");
+    } else if (a < end) {
+        a->callers |= 1U << node;
     }
 }
 
@@ -139,26 +143,46 @@ static bool takes_from_queue(const char *payload)
     return false;
 }
 
-/* `data` is a payload with zeros after it. PostgreSQL's start-up message has a length, the major
- * version 3, and keys and values that each end with a zero. */
+/* Take the first name that follows one of the server's marks, in which '|' stands for a zero. */
+static void see_login(char name[static TRIAL_NAME_SIZE], const struct muster_doc *mark,
+                      const char *data)
+{
+    char text[PAYLOAD_MAX + 1] = "";
+    for (size_t i = 0; i < PAYLOAD_MAX; i++)
+        text[i] = data[i] ? data[i] : '|';
+    for (; mark && !name[0]; mark = mark->next) {
+        const char *at = strstr(text, mark->text);
+        at = at ? at + strlen(mark->text) : "";
+        (void)snprintf(name, TRIAL_NAME_SIZE, "%.*s", (int)strspn(at, NAME_CHARS), at);
+    }
+}
+
+/* `data` is a payload with zeros after it. */
 static void see_payload(struct observer *x, const struct muster_record *r, const char *data)
 {
     struct trial *t = &x->trial;
-    static const char unknown[] = "Unknown database '", user[] = "user", database[] = "\0database";
-    const char *at;
     t->uses_queue = t->uses_queue || takes_from_queue(data);
     if (r->process == OBSERVED && http_status_of(data, PAYLOAD_MAX))
         t->http_status = http_status_of(data, PAYLOAD_MAX);
-    if (r->net_sent.local_port == x->goal.mysql_port &&
-        (at = memmem(data, PAYLOAD_MAX, unknown, strlen(unknown))))
-        (void)take_name(t->mysql_database, at + strlen(unknown), "'");
-    if (r->net_sent.peer_port != x->goal.postgres_port || data[0] != 0 || data[4] != 0 ||
-        data[5] != 3 || t->postgres_user[0] ||
-        !(at = memmem(data, PAYLOAD_MAX, user, sizeof user)))
-        return;
-    (void)take_name(t->postgres_user, at + sizeof user, "");
-    at = memmem(data, PAYLOAD_MAX, database, sizeof database);
-    (void)take_name(t->postgres_database, at ? at + sizeof database : t->postgres_user, "");
+    for (size_t i = 0; i < TRIAL_SERVERS_MAX && x->goal.server[i].kind; i++) {
+        const uint16_t port = x->goal.server[i].port;
+        if (r->net_sent.local_port != port && r->net_sent.peer_port != port)
+            continue;
+        for (enum known_login part = KNOWN_USER; part < KNOWN_LOGINS; part++)
+            see_login(t->login[i][part],
+                      known_first(x->goal.server[i].kind, known_login_key(part), "follows"), data);
+    }
+}
+
+static void see_known_words(struct trial *t, const struct known_servers *known, const char *line)
+{
+    for (uint32_t i = 0; known && i < known->count; i++) {
+        const char *socket = known_text(&known->at[i], "socket", "output");
+        const struct muster_doc *v = known_first(&known->at[i], "variables", NULL);
+        t->printed[i].socket |= socket[0] && strstr(line, socket);
+        for (uint32_t bit = 1; v; v = v->next, bit <<= 1)
+            t->printed[i].variables |= strstr(line, v->key) ? bit : 0;
+    }
 }
 
 /* Take a line that may be from the log of a daemon. */
@@ -222,14 +246,12 @@ static void see_needs(struct observer *x, const struct muster_scenario *s,
         const bool is_local = x->goal.shares_network ? peer <= x->goal.others : peer == r->process;
         t->uses_store |= peer >= s->members && r->net_refused.peer_port == REDIS_PORT;
         if (peer < s->members && r->net_refused.peer_port != 0) /* 0 stands for a lookup */
-            note_attempt(t, is_local ? "localhost" : s->names[peer], r->net_refused.peer_port,
-                         r->kind == MUSTER_EVENT_NET_REFUSED);
+            note_attempt(t, r->process, is_local ? "localhost" : s->names[peer],
+                         r->net_refused.peer_port, r->kind == MUSTER_EVENT_NET_REFUSED);
     } else if (r->kind == MUSTER_EVENT_DNS_LOOKUP && take_name(name, data, " A: ")) {
-        note_attempt(t, name, 0, r->dns_lookup.addresses == 0);
+        note_attempt(t, r->process, name, 0, r->dns_lookup.addresses == 0);
     } else if (r->kind == MUSTER_EVENT_NOTE + MUSTER_SERVICE_PRINTED) {
-        t->misses_postgres_socket |= strstr(data, "on socket") && strstr(data, ".s.PGSQL.5432");
-        t->misses_mysql_socket |= strstr(data, "server through socket") != NULL;
-        t->names_database_url |= strstr(data, "DATABASE_URL") != NULL;
+        see_known_words(t, x->goal.known, data);
     }
 }
 
@@ -333,6 +355,7 @@ static bool has_seen_enough(void *cookie, muster_time now)
                      (!x->goal.port || has_port(&x->trial, x->goal.port));
     }
     x->is_done |= x->goal.only_prepares && x->trial.prepared > 0;
+    x->is_done |= x->goal.until > 0 && now >= x->goal.until;
     return x->is_done || is_out_of_time(x);
 }
 
@@ -361,6 +384,7 @@ static void observe(void *data, struct muster_run_order *order, struct muster_ru
         (void)snprintf(t->failure, sizeof t->failure, "%s", verdict.text);
     t->is_unprepared = t->failure[0] && strcmp(verdict.property, MUSTER_UNPREPARED) == 0;
     const enum muster_reason reason = t->failure[0] ? verdict.evidence.reason : MUSTER_REASON_NONE;
+    t->has_exited = reason == MUSTER_REASON_EXITED || reason == MUSTER_REASON_UNCAUGHT_ERROR;
     t->repeats_items = reason == MUSTER_REASON_DUPLICATE_ITEMS ||
                        (reason == MUSTER_REASON_UNUSABLE_READ &&
                         strcmp(verdict.evidence.detail, ITEMS_REPEATED) == 0);

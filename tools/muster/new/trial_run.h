@@ -5,14 +5,12 @@
 
 #include "sim/scenario.h"
 #include "sim/supervisor/listeners.h"
+#include "tools/muster/new/known_servers.h"
 
 #define TRIAL_LIST_MAX  16 /* later items of a list are dropped */
 #define TRIAL_NAME_SIZE 128
 #define TRIAL_NODES_MAX 32
-
-#define POSTGRES_PORT 5432
-#define MYSQL_PORT    3306
-#define REDIS_PORT    6379
+#define TRIAL_SERVERS_MAX 12
 
 /* All names are safe in YAML and in a shell, and are empty if they are unknown. */
 struct trial {
@@ -36,6 +34,7 @@ struct trial {
     struct trial_address {
         char host[TRIAL_NAME_SIZE]; /* "localhost", a node, or a name that does not resolve */
         uint16_t port;              /* 0 for such a name */
+        uint32_t callers;           /* a bit for each node that has tried */
     } missed[TRIAL_LIST_MAX];       /* what those nodes have failed to reach */
     uint32_t listeners, misses;
     char unknown_host[TRIAL_NAME_SIZE]; /* the last name that another node could not resolve */
@@ -49,10 +48,12 @@ struct trial {
     char probe_error[200]; /* of a daemon that has not been healthy since; empty: none */
     char config_error[200]; /* the first that a daemon has printed; empty: none */
     unsigned http_status; /* of its last response; 0: it has sent none */
-    bool misses_postgres_socket, misses_mysql_socket; /* as its output says */
-    bool names_database_url;                          /* its output has DATABASE_URL */
-    char postgres_user[TRIAL_NAME_SIZE], postgres_database[TRIAL_NAME_SIZE];
-    char mysql_database[TRIAL_NAME_SIZE]; /* that the server did not know */
+    bool has_exited;      /* it has failed because a program has ended */
+    struct {
+        uint32_t variables; /* a bit for each of its `variables` */
+        bool socket;        /* the `output` of its `socket` */
+    } printed[KNOWN_SERVERS_MAX]; /* by known server: what the output of those nodes has */
+    char login[TRIAL_SERVERS_MAX][KNOWN_LOGINS][TRIAL_NAME_SIZE]; /* by server of the goal */
 };
 
 /* Provide muster_supervisor_listener. Without this call, no trial sees a listener. */
@@ -67,7 +68,12 @@ struct trial_goal {
     bool only_prepares; /* stop at the end of the preparation */
     uint32_t others;     /* the nodes after the first whose listeners and attempts count, too */
     bool shares_network; /* they have the first one's localhost */
-    uint16_t postgres_port, mysql_port; /* whose logins to watch */
+    muster_time until;   /* stop at this time; 0: no limit */
+    const struct known_servers *known; /* may be null */
+    struct {
+        const struct known_server *kind; /* null: there are no more */
+        uint16_t port;
+    } server[TRIAL_SERVERS_MAX]; /* whose logins to watch */
 };
 
 /* Run `text` as if it were stored at `path`, as an experiment, and set *ret. A long trial prints
