@@ -275,3 +275,8 @@ def test_a_finding_passes_with_a_later_certificate(project, clocks):
     assert 'psp.pem: OK' in project.fails('run', finding)
     project.write('check.sh', VERIFY)
     project.passes('run', finding)
+
+
+def test_a_new_certificate_is_valid_in_the_trials_of_muster_new(project):
+    certify_on(project, '2026-03-10')
+    assert 'warning' not in project.passes('new', '--', 'sh', '-c', f'{VERIFY} && exec sleep 999')

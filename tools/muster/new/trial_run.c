@@ -10,7 +10,6 @@
 #include "sim/runner/budget.h"
 #include "sim/runner/experiment.h"
 #include "sim/runner/run_judge.h"
-#include "sim/scenario/stored/stored_finding.h"
 #include "sim/secrets/redaction.h"
 #include "sim/shared_machines.h"
 #include "sim/supervisor/http_status.h"
@@ -400,7 +399,10 @@ void muster_trial_run(const char *path, const char *text, const struct muster_re
     struct observer x = {goal};
     struct muster_run_result result;
     d = (struct muster_diagnostics){0};
-    struct muster_scenario *s = muster_scenario_of_text(path, text, registry, &d);
+    struct muster_sources sources = {0}; /* not sealed, so that the date suits the certificates */
+    muster_source_add(&sources, path, text, strlen(text));
+    struct muster_scenario *s = muster_scenario_load(path, &sources, registry, &d);
+    muster_sources_free(&sources);
     const struct muster_experiment e = {s, s ? s->seed_first : 0,
                                         .observer = {on_record, &x, sizeof x, observe}};
     if (!s || muster_experiment_run(&e, &result) != MUSTER_JOBS_DONE || result.code != 0)
