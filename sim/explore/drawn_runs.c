@@ -10,16 +10,6 @@
 #define LATE_MOST  16 /* in a run, where the bound allows more */
 #define LATE_AMONG 4  /* a late latency is one of the first so many that its event draws */
 
-struct muster_drawn_runs {
-    struct muster_walk_setup setup;
-    struct muster_world *w;
-    void *start; /* a snapshot */
-    struct muster_random random;
-    uint64_t drawn;
-    uint32_t steps; /* of the first run */
-    struct ready_events ready;
-};
-
 /* Faults or late latencies that a run is yet to have. Each comes at the first step, from its own
  * on, where it is possible. */
 struct pending {
@@ -27,6 +17,18 @@ struct pending {
     uint32_t from_step[MUSTER_BOUND_FAULTS_MAX];
 };
 static_assert(LATE_MOST <= MUSTER_BOUND_FAULTS_MAX, "both are pending alike");
+
+struct muster_drawn_runs {
+    struct muster_walk_setup setup;
+    struct muster_world *w;
+    void *start; /* a snapshot */
+    struct muster_random random;
+    uint64_t drawn;
+    uint32_t steps; /* of the first run */
+    bool is_broken_off; /* the world is in the middle of a run */
+    struct pending faults, late;
+    struct ready_events ready;
+};
 
 static uint32_t below(struct muster_drawn_runs *x, uint32_t limit)
 {
@@ -82,17 +84,21 @@ static bool draw_fault(struct muster_drawn_runs *x, const struct ready_event *ev
 static enum muster_walk_end draw_run(struct muster_drawn_runs *x, struct muster_trail *t)
 {
     const struct muster_bound *b = &x->setup.bound;
-    struct pending faults = draw_pending(x, b->kinds != 0 ? t->faults : 0);
-    struct pending late = draw_pending(x, b->late < LATE_MOST ? b->late : LATE_MOST);
+    struct pending *faults = &x->faults, *late = &x->late;
+    if (!x->is_broken_off) {
+        muster_world_restore(x->w, x->start);
+        *faults = draw_pending(x, b->kinds != 0 ? t->faults : 0);
+        *late = draw_pending(x, b->late < LATE_MOST ? b->late : LATE_MOST);
+    }
     while (steering_ready(x->w, b->until, &x->ready)) {
         if (t->depth == MUSTER_TRAIL_DEPTH_MAX)
             return MUSTER_WALK_TOO_DEEP;
         const uint32_t i = below(x, x->ready.count);
-        uint32_t *fault_due = find_due(&faults, t->depth), *late_due = find_due(&late, t->depth);
+        uint32_t *fault_due = find_due(faults, t->depth), *late_due = find_due(late, t->depth);
         struct muster_frame f = {.step = steering_step_of(x->w, &x->ready, i), .move = i};
         f.opens_instant = t->depth == 0 || t->frame[t->depth - 1].step.at < f.step.at;
         if (fault_due && draw_fault(x, &x->ready.at[i], &f.step)) {
-            *fault_due = faults.from_step[--faults.count];
+            *fault_due = faults->from_step[--faults->count];
             f.move = x->ready.count;
         }
         if (late_due)
@@ -102,10 +108,14 @@ static enum muster_walk_end draw_run(struct muster_drawn_runs *x, struct muster_
         assert(taken);
         x->setup.counts->states++;
         if (late_due && (uint32_t)__builtin_ctzll(f.step.late) < x->w->steering.draws)
-            *late_due = late.from_step[--late.count];
+            *late_due = late->from_step[--late->count];
         else
             t->frame[t->depth - 1].step.late = 0;
+        x->is_broken_off = x->setup.breaks_off && x->setup.breaks_off(x->setup.cookie);
+        if (x->is_broken_off)
+            return MUSTER_WALK_PAUSED;
     }
+    x->is_broken_off = false;
     return x->w->failed ? MUSTER_WALK_FAILED : MUSTER_WALK_DONE;
 }
 
@@ -113,10 +123,9 @@ enum muster_walk_end muster_drawn_runs_run(struct muster_drawn_runs *x, struct m
 {
     struct muster_walk_counts *counts = x->setup.counts;
     for (; x->drawn < x->setup.draws; x->drawn++) {
-        t->depth = 0;
+        t->depth = x->is_broken_off ? t->depth : 0;
         if (x->setup.goes_on && !x->setup.goes_on(x->setup.cookie))
             return MUSTER_WALK_PAUSED;
-        muster_world_restore(x->w, x->start);
         const enum muster_walk_end end = draw_run(x, t);
         counts->depth = t->depth > counts->depth ? t->depth : counts->depth;
         if (end != MUSTER_WALK_DONE)

@@ -31,6 +31,7 @@ struct muster_digester {
     /* By config and electorate: the bits of a member that hold state; made on demand. */
     uint64_t *mask[1 + MUSTER_CONFIGS_MAX][2];
     uint64_t *masked; /* room for the memory of a member */
+    struct digest_room room;
 };
 
 bool muster_digester_knows(const struct muster_process *process)
@@ -127,7 +128,7 @@ struct muster_digester *muster_digester_create(struct muster_world *w, bool rena
     assert(muster_digester_knows(w->scenario->process));
     g->w = w;
     g->renames = renames;
-    g->memory = memory;
+    g->memory = g->room.memory = memory;
     g->masked =
         muster_memory_take(memory, (blocks_of(w->process) + 1) * (BLOCK + 1) * sizeof *g->masked);
     g->parts = muster_arena_take(w->arena,
@@ -259,7 +260,7 @@ static bool digest_without_names(struct muster_digester *g, uint64_t *ret)
     *ret = UINT64_MAX;
     do {
         struct muster_digest d = common;
-        digest_world(&d, w, &r);
+        digest_world(&d, w, &r, &g->room);
         digest_members(g, &r, &d);
         digest_renamed_properties(w, &r, &d);
         if (has_times)
@@ -276,7 +277,7 @@ uint64_t muster_digester_digest(struct muster_digester *g)
     muster_digester_refresh(g);
     if (g->renames && digest_without_names(g, &d.hash))
         return d.hash;
-    digest_world(&d, w, NULL);
+    digest_world(&d, w, NULL, &g->room);
     digest_members(g, NULL, &d);
     if (digest_properties(g, &d) || !w->scenario->process->digest)
         digest_times(g, NULL, &d);

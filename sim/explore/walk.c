@@ -19,6 +19,7 @@
 #define MANY      3  /* a state with more moves than this left gets a snapshot of its own */
 #define SLICES    4  /* of the bound; each run looks for an equal state once in each */
 #define SNAPSHOTS 32 /* the deepest ones are kept, and that of the first state */
+#define SNAPSHOT_BYTES ((size_t)256 << 20) /* of a large world, fewer are kept */
 
 struct snapshot {
     uint32_t depth;
@@ -35,6 +36,8 @@ struct muster_walk {
     struct snapshot first;
     struct snapshot snapshot[SNAPSHOTS]; /* a ring of states of the trail, by depth */
     uint32_t top, kept;                  /* the deepest one of the ring, and their number */
+    uint32_t ring;                       /* the places of it that are used */
+    uint64_t broken_off; /* the digest of a trail whose run the world can go on with; 0: none */
     struct ready_events ready;
     struct moves moves;
 };
@@ -111,14 +114,15 @@ static void keep_snapshot(struct muster_walk *k, struct snapshot *s, uint32_t de
 /* The snapshot of the greatest depth. */
 static struct snapshot *last_snapshot(struct muster_walk *k)
 {
-    return k->kept == 0 ? &k->first : &k->snapshot[k->top % SNAPSHOTS];
+    return k->kept == 0 ? &k->first : &k->snapshot[k->top % k->ring];
 }
 
 /* Add a snapshot that is deeper than the others. If the ring is full, its first one gives way. */
 static void push_snapshot(struct muster_walk *k, uint32_t depth)
 {
-    k->kept += k->kept < SNAPSHOTS;
-    keep_snapshot(k, &k->snapshot[++k->top % SNAPSHOTS], depth);
+    assert(k->ring > 0);
+    k->kept += k->kept < k->ring;
+    keep_snapshot(k, &k->snapshot[++k->top % k->ring], depth);
 }
 
 /* Bring the world into the state of a frame, with its ready events. */
@@ -236,7 +240,15 @@ static void list_moves(struct muster_walk *k, const struct muster_frame *f)
     moves_list(k->w, &k->setup.bound, &k->ready, f->faults > 0, k->commute, &k->moves);
 }
 
-/* Make the first move of each new state, until the run ends or meets an explored state. */
+static uint64_t digest_of_trail(const struct muster_trail *t)
+{
+    struct muster_digest d = {.hash = 1};
+    muster_digest_bytes(&d, t->frame, t->depth * sizeof *t->frame);
+    return d.hash;
+}
+
+/* Make the first move of each new state, until the run ends or meets an explored state. A run that
+ * breaks off leaves a frame without a move, so that any walk goes on from there. */
 static enum muster_walk_end go_down(struct muster_walk *k, struct muster_trail *t)
 {
     struct muster_walk_counts *counts = k->setup.counts;
@@ -268,6 +280,12 @@ static enum muster_walk_end go_down(struct muster_walk *k, struct muster_trail *
         if (f.digest != 0) {
             counts->open_weight += weight;
             weight = 0;
+        }
+        if (k->setup.breaks_off && k->setup.breaks_off(k->setup.cookie)) {
+            t->frame[t->depth - 1].move = MUSTER_NO_MOVE;
+            k->broken_off = digest_of_trail(t);
+            counts->open_weight += weight;
+            return MUSTER_WALK_PAUSED;
         }
         make_move(k, &t->frame[t->depth - 1]);
     }
@@ -306,7 +324,9 @@ static void make_next_move(struct muster_walk *k, struct muster_trail *t)
 {
     struct muster_frame *f = &t->frame[t->depth - 1];
     const uint64_t late = next_late(f);
-    return_to(k, t, t->depth - 1);
+    if (k->broken_off == 0)
+        return_to(k, t, t->depth - 1);
+    k->broken_off = 0;
     if (late == 0) {
         list_moves(k, f);
         assert(f->move + 1 < k->moves.count);
@@ -319,7 +339,8 @@ static void make_next_move(struct muster_walk *k, struct muster_trail *t)
 enum muster_walk_end muster_walk_run(struct muster_walk *k, struct muster_trail *t)
 {
     enum muster_walk_end end = MUSTER_WALK_DONE;
-    k->kept = 0;
+    if (k->broken_off == 0 || k->broken_off != digest_of_trail(t))
+        k->kept = k->broken_off = 0;
     if (!t->begun) {
         t->begun = true;
         return_to(k, t, 0);
@@ -353,6 +374,7 @@ struct muster_walk *muster_walk_create(const struct muster_walk_setup *setup,
         muster_world_run(k->w, b->from - 1);
     k->w->steering.on = true;
     keep_snapshot(k, &k->first, 0);
+    k->ring = 1 + (uint32_t)muster_time_min(SNAPSHOTS - 1, SNAPSHOT_BYTES / k->first.world.room);
     return k;
 }
 

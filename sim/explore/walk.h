@@ -35,11 +35,13 @@ struct muster_bound {
     bool keeps_names; /* do not exchange members for each other (symmetry.h) */
 };
 
+#define MUSTER_NO_MOVE UINT32_MAX /* the next one is 0 */
+
 /* A state on the way from the first one, and the move that the search has made there. */
 struct muster_frame {
     struct muster_luck_step step;
     uint64_t digest;      /* 0: none was taken */
-    uint32_t move, moves; /* its index among the moves to try */
+    uint32_t move, moves; /* its index among the moves to try; MUSTER_NO_MOVE: none yet */
     uint32_t skipped;     /* moves behind those, which cannot matter so far as is known */
     uint16_t idle_cut;    /* 1 + a member whose cut has stopped nothing so far; 0: none */
     uint8_t draws;        /* latencies that the move has drawn */
@@ -83,7 +85,7 @@ struct muster_walk_counts {
 
 enum muster_walk_end {
     MUSTER_WALK_DONE,     /* the trail has no move left */
-    MUSTER_WALK_PAUSED,   /* `goes_on` has returned false */
+    MUSTER_WALK_PAUSED,   /* `goes_on` has returned false, or `breaks_off` true */
     MUSTER_WALK_FAILED,   /* the run of the trail's frames has failed */
     MUSTER_WALK_TOO_DEEP, /* a run has more than MUSTER_TRAIL_DEPTH_MAX steps */
 };
@@ -97,6 +99,7 @@ struct muster_walk_setup {
     struct muster_walk_counts *counts;
     void *cookie;
     bool (*goes_on)(void *cookie); /* asked between runs; may be null */
+    bool (*breaks_off)(void *cookie); /* asked between the steps of a run; may be null */
     /* A run has reached the end of the bound; may be null. */
     void (*at_end)(void *cookie, struct muster_world *w);
     struct muster_check_tally *tally; /* of the scenario as it is written; may be null */

@@ -115,29 +115,62 @@ static void digest_list(struct muster_digest *d, const struct muster_world *w,
         digest_event(d, w, r, &w->pool.event[slot]);
 }
 
-/* How many events of its stream come before entry i of the queue, at the same instant. */
-static uint64_t place_in_stream(const struct muster_world *w, uint32_t i)
+/* How many events of a stream there have been at the latest instant that had one. */
+struct stream_count {
+    uint64_t stream; /* 0: this place of the table is free */
+    muster_time time;
+    uint64_t count;
+};
+
+/* How many events of its stream come before this one, at the same instant. Entries come in the
+ * order of the queue. size: of the table, a power of two. */
+static uint64_t place_in_stream(const struct muster_world *w, struct muster_queue_entry entry,
+                                struct stream_count *table, uint32_t size)
 {
-    const struct muster_queue_entry *heap = w->queue.heap;
-    const uint64_t stream = steering_stream(w, heap[i]);
-    uint64_t place = 0;
-    for (uint32_t k = 0; stream != 0 && k < w->queue.count; k++)
-        place += heap[k].time == heap[i].time && heap[k].order < heap[i].order &&
-                 steering_stream(w, heap[k]) == stream;
-    return place;
+    const uint64_t stream = steering_stream(w, entry);
+    if (stream == 0)
+        return 0;
+    uint32_t i = (uint32_t)(stream * UINT64_C(0x9e3779b97f4a7c15) >> 32) & (size - 1);
+    while (table[i].stream != 0 && table[i].stream != stream)
+        i = (i + 1) & (size - 1);
+    if (table[i].stream == 0 || table[i].time != entry.time)
+        table[i] = (struct stream_count){stream, entry.time};
+    return table[i].count++;
+}
+
+/* A copy of the queue, with an empty table for its streams. Returns the size of that. */
+static uint32_t copy_queue(const struct muster_queue *q, struct digest_room *room,
+                           struct muster_queue *ret)
+{
+    uint32_t size = 1;
+    while (size <= 2 * q->count)
+        size *= 2;
+    if (room->size < size + MUSTER_QUEUE_SORTED) {
+        room->size = 2 * (size + MUSTER_QUEUE_SORTED);
+        room->entries = muster_memory_take(room->memory, room->size * sizeof *room->entries);
+        room->streams = muster_memory_take(room->memory, room->size * sizeof *room->streams);
+    }
+    memset(room->streams, 0, size * sizeof *room->streams);
+    *ret = (struct muster_queue){room->entries, room->entries + (q->heap - q->room), q->count,
+                                 room->size - 1};
+    memcpy(ret->heap, q->heap, q->count * sizeof *q->heap);
+    return size;
 }
 
 /* The order of events of different streams does not count: a search tries every one. */
 static void digest_queue(struct muster_digest *d, const struct muster_world *w,
-                         const struct muster_renaming *r)
+                         const struct muster_renaming *r, struct digest_room *room)
 {
+    struct muster_queue left;
+    const uint32_t size = copy_queue(&w->queue, room, &left);
     uint64_t sum = 0;
-    for (uint32_t i = 0; i < w->queue.count; i++) {
-        const uint32_t slot = muster_queue_slot(w->queue.heap[i]);
+    for (; left.count > 0; muster_queue_pop(&left)) {
+        const struct muster_queue_entry entry = left.heap[0];
+        const uint32_t slot = muster_queue_slot(entry);
         if (slot & MUSTER_QUEUE_TIMER) /* it counts with its process */
             continue;
         struct muster_digest one = {0};
-        DIGEST_WORDS(&one, w->queue.heap[i].time - w->now, place_in_stream(w, i));
+        DIGEST_WORDS(&one, entry.time - w->now, place_in_stream(w, entry, room->streams, size));
         digest_event(&one, w, r, &w->pool.event[slot]);
         sum += one.hash;
     }
@@ -360,11 +393,11 @@ static void digest_timeline(struct muster_digest *d, const struct muster_world *
 }
 
 void digest_world(struct muster_digest *d, const struct muster_world *w,
-                  const struct muster_renaming *r)
+                  const struct muster_renaming *r, struct digest_room *room)
 {
     assert(d->now == w->now);
     assert(w->scenario->expect_count == 0);
-    digest_queue(d, w, r);
+    digest_queue(d, w, r, room);
     for (uint32_t p = 0; p < w->process_count; p++)
         digest_process(d, w, r, &w->process[muster_original(r, p)]);
     digest_network(d, w, r);

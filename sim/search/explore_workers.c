@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The workers of `muster explore`: see explore_workers.h. Parent and worker share a desk. A byte on
- * their socket hands it over: while a worker is busy, the parent only sets `pause`. */
+ * their socket hands it over: while a worker is busy, the parent only sets two flags. */
 #include "sim/search/explore_workers.h"
 
 #include "sim/explore/drawn_runs.h"
@@ -19,11 +19,14 @@
 #include <unistd.h>
 
 #define LOOK_EVERY_MS 20 /* at limits, and for a trail to split */
+/* Past a limit, a run may still end for so long and for so many states. Then it breaks off. */
+#define GRACE_TIME    (100 * MUSTER_MILLISECOND)
+#define GRACE_STATES  4096
 #define TRAIL_SIZE    muster_trail_size(MUSTER_TRAIL_DEPTH_MAX)
 #define ORDER_SIZE    muster_order_size(MUSTER_TRAIL_DEPTH_MAX)
 
 struct desk {
-    _Atomic bool pause;
+    _Atomic bool pause, hurry; /* after its run; within it */
     uint64_t states_max; /* the worker pauses by itself when it has counted so many */
     struct muster_walk_counts counts;
     enum muster_walk_end end;
@@ -85,6 +88,13 @@ static bool goes_on(void *cookie)
     return !atomic_load_explicit(&s->desk->pause, memory_order_relaxed) &&
            s->desk->counts.states < s->desk->states_max &&
            !(s->seen && muster_seen_is_crowded(s->seen));
+}
+
+static bool breaks_off(void *cookie)
+{
+    const struct desk *desk = ((struct shift *)cookie)->desk;
+    return atomic_load_explicit(&desk->hurry, memory_order_relaxed) ||
+           muster_time_since(desk->counts.states, desk->states_max) > GRACE_STATES;
 }
 
 static void take_verdict(struct muster_world *w, struct muster_run_result *result)
@@ -151,6 +161,7 @@ static _Noreturn void work(struct muster_walk_setup setup, struct worker *me)
     setup.counts = &me->desk->counts;
     setup.cookie = &shift;
     setup.goes_on = goes_on;
+    setup.breaks_off = breaks_off;
     if (muster_arena_map(&arena, MUSTER_RUNNER_ARENA, NULL) != 0)
         muster_memory_short();
     while (receive_byte(me->socket)) {
@@ -256,6 +267,7 @@ static void hand_out(struct worker *w, struct muster_exploration *x, uint64_t st
     w->desk->states_max = states_max;
     w->desk->end = MUSTER_WALK_PAUSED;
     atomic_store(&w->desk->pause, false);
+    atomic_store(&w->desk->hurry, false);
     w->busy = true;
     (void)muster_subprocess_send(w->socket, "", 1); /* if the worker is dead, reading shows it */
 }
@@ -358,12 +370,13 @@ static enum muster_explore_end take_back(struct muster_explore_pool *pool, struc
 }
 
 /* Ask so many of the busy workers to pause. */
-static void ask_to_pause(struct muster_explore_pool *pool, uint32_t count)
+static void ask_to_pause(struct muster_explore_pool *pool, uint32_t count, bool hurry)
 {
     for (uint32_t i = 0; i < pool->count && count > 0; i++) {
         if (!pool->worker[i].busy)
             continue;
         atomic_store(&pool->worker[i].desk->pause, true);
+        atomic_store(&pool->worker[i].desk->hurry, hurry);
         count--;
     }
 }
@@ -405,7 +418,9 @@ enum muster_explore_end muster_explore_pool_run(struct muster_explore_pool *pool
                 hand_out(&pool->worker[i], x, (limits->states - states - 1) / pool->count + 1);
         const uint32_t busy = count_busy(pool);
         if (busy > 0) {
-            ask_to_pause(pool, over || crowded ? busy : pool->count - busy);
+            ask_to_pause(pool, over || crowded ? busy : pool->count - busy,
+                         muster_interrupted ||
+                             muster_time_since(muster_runner_now(), limits->deadline) > GRACE_TIME);
             end = await_workers(pool, x);
         } else if (crowded) {
             muster_seen_grow(x->seen);

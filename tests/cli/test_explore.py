@@ -78,6 +78,26 @@ class Exploring(Case):
         return self.run_("explore", *words, *SMALL, code=code)
 
 
+@pytest.mark.ci
+class LongRuns(Exploring):
+    """One run of this cluster has far more states than any of these limits allows."""
+
+    def setUp(self):
+        super().setUp()
+        self.write("long.yaml", "version: 2\nseeds: 1\nduration: 10m\ncluster: {nodes: 5}\n")
+
+    def count(self, *options):
+        return states(self.explore("long.yaml", "--late", "0", "-j1", *options, code=2).stdout)[0]
+
+    def test_a_limit_of_states_ends_a_run_and_the_search_resumes_there(self):
+        first = self.count("--states", "100", "--progress", "p")
+        self.assertIn(first, range(100, 5000))
+        self.assertEqual(self.count("--states", "100", "--progress", "p"), 2 * first)
+
+    def test_it_ends_a_sampled_run(self):
+        self.assertIn(self.count("--states", "100", "--runs", "9"), range(100, 5000))
+
+
 class Findings(Exploring):
     def test_late_packet_is_found_and_its_scenario_fails_alike(self):
         self.assertIn("exhausted: no safety", self.explore("race.yaml", "--late", "0").stdout)

@@ -260,6 +260,7 @@ unit_programs = {
       'scenario_load',
       'scenario_operator_verbs',
       'schema',
+      'seen_states',
       'shrink',
       'shrink_configs',
       'shrink_rate',

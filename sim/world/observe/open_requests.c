@@ -26,17 +26,35 @@ static bool add_request(struct muster_open_requests *open, uint64_t message, uin
     return true;
 }
 
-void muster_world_open_requests(const struct muster_world *w, uint32_t process,
+void muster_world_sent_requests(const struct muster_world *w, struct muster_sent_requests *ret)
+{
+    uint16_t count = 0;
+    ret->is_complete = true;
+    memset(ret->last, 0, w->process_count * sizeof *ret->last);
+    for (uint32_t slot = 0; slot < w->pool.count; slot++) {
+        const struct event *e = &w->pool.event[slot];
+        if (e->type != EV_COMMAND || e->process >= w->process_count)
+            continue;
+        ret->is_complete = count < MUSTER_SENT_REQUESTS_MAX;
+        if (!ret->is_complete)
+            return;
+        ret->at[count].slot = slot;
+        ret->at[count].before = ret->last[e->process];
+        ret->last[e->process] = ++count;
+    }
+}
+
+void muster_world_open_requests(const struct muster_world *w,
+                                const struct muster_sent_requests *sent, uint32_t process,
                                 struct muster_digest *d, struct muster_open_requests *ret)
 {
     const struct process *x = &w->process[process];
-    bool complete = true;
+    bool complete = sent->is_complete;
     assert(process < w->process_count);
     ret->count = 0;
-    for (uint32_t slot = 0; slot < w->pool.count; slot++) {
-        const struct event *e = &w->pool.event[slot];
-        if (e->type == EV_COMMAND && e->process == process)
-            complete &= add_request(ret, e->message, e->cause);
+    for (uint16_t i = sent->last[process]; i > 0; i = sent->at[i - 1].before) {
+        const struct event *e = &w->pool.event[sent->at[i - 1].slot];
+        complete &= add_request(ret, e->message, e->cause);
     }
     for (uint32_t left = x->request_mask; left != 0; left &= left - 1)
         complete &= add_request(ret, x->request[__builtin_ctz(left)].message, 0);

@@ -5,9 +5,7 @@
 #ifndef MUSTER_SIM_WORLD_OBSERVE_OPEN_REQUESTS_H
 #define MUSTER_SIM_WORLD_OBSERVE_OPEN_REQUESTS_H
 
-#include "core/types.h"
-
-struct muster_world;
+#include "sim/world.h"
 
 #define MUSTER_OPEN_REQUESTS_MAX 128
 
@@ -19,11 +17,26 @@ struct muster_open_requests {
     } at[MUSTER_OPEN_REQUESTS_MAX];
 };
 
+/* The requests of all processes that are on their way to Redis. The fields are private. */
+#define MUSTER_SENT_REQUESTS_MAX 4096
+struct muster_sent_requests {
+    bool is_complete;
+    uint16_t last[MUSTER_PROCESSES_MAX]; /* 1 + an index of `at`; 0: none */
+    struct {
+        uint32_t slot;
+        uint16_t before; /* of the same process, like `last` */
+    } at[MUSTER_SENT_REQUESTS_MAX];
+};
+
+/* This looks at every event, so call it once for all processes. */
+void muster_world_sent_requests(const struct muster_world *w, struct muster_sent_requests *ret);
+
 /* List those that the process waits for, and those that are on their way to Redis, in the order of
  * sending. If there are too many, the run hash is mixed into *d, so that the state
  * equals no other. */
 struct muster_digest;
-void muster_world_open_requests(const struct muster_world *w, uint32_t process,
+void muster_world_open_requests(const struct muster_world *w,
+                                const struct muster_sent_requests *sent, uint32_t process,
                                 struct muster_digest *d, struct muster_open_requests *ret);
 
 /* 1 + the place of a message in the list; 0: it is not there. */

@@ -523,54 +523,38 @@ TEST(split_trails_make_each_run_once)
     assert_memory_equal(&f.counts, &counts, sizeof counts);
 }
 
-/* ---- the table of states ---- */
-
-static uint64_t scattered(uint64_t i)
+static bool breaks_off_often(void *cookie)
 {
-    struct muster_digest d = {0};
-    muster_digest_word(&d, i);
-    return d.hash;
+    return f.counts.states % 5 == 0;
 }
 
-TEST(state_is_explored_again_only_with_more_left)
+/* Some runs go on in their own world, and some in a new one, as in another worker. */
+TEST(runs_that_break_off_are_each_made_once)
 {
-    struct muster_seen *s = muster_seen_create(muster_memory_take(&f.memory, 4096), 4096);
-    assert_true(muster_seen_visit(s, 7, (struct muster_allowance){10, 1, 1}));
-    assert_false(muster_seen_visit(s, 7, (struct muster_allowance){10, 1, 1}));
-    assert_false(muster_seen_visit(s, 7, (struct muster_allowance){0, 0, 0}));
-    assert_true(muster_seen_visit(s, 7, (struct muster_allowance){11, 1, 1}));
-    assert_true(muster_seen_visit(s, 7, (struct muster_allowance){11, 2, 1}));
-    assert_true(muster_seen_visit(s, 7, (struct muster_allowance){11, 2, 2}));
-    assert_int_equal(s->count, 1);
-}
-
-TEST(table_keeps_its_states_when_it_grows)
-{
-    const struct muster_allowance left = {1, 0, 0};
-    struct muster_seen *s =
-        muster_seen_create(muster_memory_take(&f.memory, TABLE_SIZE), TABLE_SIZE);
-    const uint64_t first = s->size, count = 4 * first;
-    for (uint64_t i = 1; i <= 20; i++) /* their probes wrap around */
-        assert_true(muster_seen_visit(s, i * first - 1, left));
-    for (uint64_t i = 0; i < count; i++) {
-        assert_true(muster_seen_visit(s, scattered(i), left));
-        if (muster_seen_is_crowded(s))
-            muster_seen_grow(s);
+    static struct outcomes whole;
+    const struct muster_bound bound = span(0, 6 * MS, 1, ALL_KINDS);
+    use_scenario(GREETERS(2, "1ms..2ms"));
+    for (int how = SKIPS; how <= (MERGES | SKIPS); how++) {
+        assert_int_equal(search(bound, 2, how), MUSTER_WALK_DONE);
+        const struct muster_walk_counts counts = f.counts;
+        whole = f.outcomes;
+        prepare(bound, 2, how, NULL);
+        f.setup.breaks_off = breaks_off_often;
+        struct muster_memory memory = {0};
+        uint64_t breaks = 0;
+        for (;; breaks++) {
+            if (breaks % 3 == 0) {
+                muster_memory_free(&memory);
+                muster_arena_reset(&f.arena, 0);
+                f.walk = muster_walk_create(&f.setup, &f.arena, &memory);
+            }
+            if (muster_walk_run(f.walk, f.trail) != MUSTER_WALK_PAUSED)
+                break;
+        }
+        muster_memory_free(&memory);
+        assert_same_outcomes(&whole);
+        assert_int_equal(f.counts.states, counts.states);
+        assert_int_equal(f.counts.runs, counts.runs);
+        assert_int_equal(breaks, counts.states / 5);
     }
-    for (uint64_t i = 1; i <= 20; i++)
-        assert_false(muster_seen_visit(s, i * first - 1, left));
-    for (uint64_t i = 0; i < count; i++)
-        assert_false(muster_seen_visit(s, scattered(i), left));
-    assert_int_equal(s->count, count + 20);
-    assert_false(s->overflowed);
-}
-
-TEST(full_table_takes_no_state_for_seen)
-{
-    const struct muster_allowance left = {1, 0, 0};
-    struct muster_seen *s = muster_seen_create(muster_memory_take(&f.memory, 4096), 4096);
-    for (uint64_t i = 0; i < 1000; i++)
-        assert_true(muster_seen_visit(s, scattered(i), left));
-    assert_true(s->overflowed);
-    assert_false(muster_seen_visit(s, scattered(0), left));
 }

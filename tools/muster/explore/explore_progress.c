@@ -44,7 +44,8 @@ static double share_of_runs_left(const struct muster_trail *t)
 static double share_of_steps_left(const struct muster_trail *t, uint64_t steps)
 {
     uint32_t i = 0;
-    while (i < t->depth && t->frame[i].move == 0 && t->frame[i].step.late == 0)
+    while (i < t->depth && (t->frame[i].move == 0 || t->frame[i].move == MUSTER_NO_MOVE) &&
+           t->frame[i].step.late == 0)
         i++;
     return i >= t->base ? (double)(i + 1 - t->base) / (double)(steps + 1) : 0;
 }

@@ -247,14 +247,16 @@ static void digest_request(const struct process *p, const struct muster_open_req
 static void digest(const void *self, const struct muster_world *w, struct muster_digest *d)
 {
     struct muster_open_requests open;
+    struct muster_sent_requests sent;
     if (!muster_check_config(w)) /* only members of muster decide */
         return;
     digest_memory(d, self, sizeof(struct state));
+    muster_world_sent_requests(w, &sent);
     for (uint32_t i = 0; i < muster_world_members(w); i++) {
         const struct process *p = muster_state_of(w, i);
         DIGEST_WORDS(d, p->started, p->executed, p->longer, p->read.newest, p->read.at, p->instance,
                      p->led, p->led_to == UINT64_MAX, p->renewed);
-        muster_world_open_requests(w, i, d, &open);
+        muster_world_open_requests(w, &sent, i, d, &open);
         for (uint32_t k = 0; k < open.count; k++)
             digest_request(p, &open.at[k], d);
     }

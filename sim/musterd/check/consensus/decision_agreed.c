@@ -169,14 +169,16 @@ static void digest(const void *self, const struct muster_world *w, struct muster
 {
     const struct state *s = self;
     struct muster_open_requests open;
+    struct muster_sent_requests sent;
     if (!muster_check_config(w)) /* only members of muster vote */
         return;
     digest_memory(d, s->decisions.at, RING_KEPT(&s->decisions) * sizeof *s->decisions.at);
+    muster_world_sent_requests(w, &sent);
     for (uint32_t p = 0; p < muster_world_members(w); p++) {
         const struct voter *v = muster_state_of(w, p);
         digest_memory(d, v->circuit, sizeof v->circuit);
         digest_memory(d, v->mode, sizeof v->mode);
-        muster_world_open_requests(w, p, d, &open);
+        muster_world_open_requests(w, &sent, p, d, &open);
         for (uint32_t i = 0; i < open.count; i++)
             if (open.at[i].cause != 0)
                 digest_votes(v, open.at[i].message, d);

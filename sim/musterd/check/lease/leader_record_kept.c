@@ -208,13 +208,15 @@ static void digest(const void *self, const struct muster_world *w, struct muster
     const struct muster_scenario *scenario = muster_world_scenario(w);
     const uint32_t instances = scenario->store.masters + scenario->store.replicas;
     struct muster_open_requests open;
+    struct muster_sent_requests sent;
     if (!muster_check_config(w)) /* only members of muster have a leader record */
         return;
     digest_memory(d, s->stood, (size_t)instances * RECORDS * sizeof *s->stood);
     digest_memory(d, s->texts.at, RING_KEPT(&s->texts) * sizeof *s->texts.at);
+    muster_world_sent_requests(w, &sent);
     for (uint32_t i = 0; i < muster_world_members(w); i++) {
         const struct process *p = muster_state_of(w, i);
-        muster_world_open_requests(w, i, d, &open);
+        muster_world_open_requests(w, &sent, i, d, &open);
         for (uint32_t k = 0; k < SCRIPTS; k++)
             if (p->script[k] != 0)
                 DIGEST_WORDS(d, i, k, muster_open_request_place(&open, p->script[k] >> 1),
