@@ -16,6 +16,8 @@
 
 #define GZIP_WINDOW (15 + 16) /* zlib: the largest window, and a header of gzip */
 #define PACK_LEVEL  6
+#define QUICK_LEVEL 3 /* for parts of more than QUICK_SIZE bytes */
+#define QUICK_SIZE  ((size_t)4 << 20)
 #define PACK_MEMORY 8
 #define PIECE       (48 * 1024) /* a multiple of 3: only the last piece of base64 is padded */
 
@@ -81,8 +83,8 @@ static size_t write_packed(struct muster_html *h, const char *text, size_t size)
     unsigned char piece[PIECE];
     z_stream z = {.next_in = (unsigned char *)(uintptr_t)text};
     size_t written = 0;
-    int state =
-        deflateInit2(&z, PACK_LEVEL, Z_DEFLATED, GZIP_WINDOW, PACK_MEMORY, Z_DEFAULT_STRATEGY);
+    int state = deflateInit2(&z, size > QUICK_SIZE ? QUICK_LEVEL : PACK_LEVEL, Z_DEFLATED,
+                             GZIP_WINDOW, PACK_MEMORY, Z_DEFAULT_STRATEGY);
     if (state != Z_OK)
         muster_memory_short();
     while (state != Z_STREAM_END) {

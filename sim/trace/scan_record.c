@@ -198,8 +198,11 @@ static const char *scan_hexadecimal(const char *at, uint8_t **to)
 {
     if (*at++ != '"')
         return NULL;
-    while (at && *at != '"')
-        at = scan_byte(at, (*to)++);
+    while (at && *at != '"') {
+        for (; word_at(at) == EACH_BYTE('0'); at += 8, *to += 4) /* most of a file on a disk */
+            memset(*to, 0, 4);
+        at = *at == '"' ? at : scan_byte(at, (*to)++);
+    }
     return at ? at + 1 : NULL;
 }
 
@@ -462,6 +465,32 @@ static const char *scan_names(const struct muster_reader *r, const char *at,
     return separator == ',' ? skip(at, "}") : NULL;
 }
 
+/* Read the text of a key into the page's memory, if the line goes on with that key. */
+static inline __attribute__((always_inline)) const char *scan_kept_text(
+    struct muster_reader *r, const char *at, const char *key, struct muster_record_line *line,
+    const char **ret)
+{
+    uint8_t *end = r->scratch;
+    const char *text = skip(at, key);
+    if (!text)
+        return at;
+    at = scan_text(text, &end);
+    *ret = muster_reader_text(r, line, (size_t)(end - r->scratch));
+    return *ret ? at : NULL;
+}
+
+static const char *scan_label(struct muster_reader *r, const char *at,
+                              struct muster_record_line *line)
+{
+    struct muster_action_label *label = muster_reader_take(r, line->data, sizeof *label);
+    if (!label)
+        return NULL;
+    *label = (struct muster_action_label){"", ""};
+    line->record->action = label;
+    at = scan_kept_text(r, at, ",\"action\":", line, &label->name);
+    return scan_kept_text(r, at, ",\"subject\":", line, &label->subject);
+}
+
 /* Read from the brace to `k`. */
 static const char *scan_beginning(struct muster_reader *r, struct muster_record_line *line,
                                   const struct kind **ret_kind)
@@ -486,16 +515,11 @@ bool muster_scanner_record(struct muster_reader *r, struct muster_record_line *l
     at = at ? scan_data(r, at, found->form, line) : NULL;
     if (line->record->kind >= MUSTER_EVENT_EFFECT)
         at = scan_optional(at, ",\"ends\":", &line->record->ends);
-    if (skip(at, ",\"stack\":")) {
-        uint8_t *end = r->scratch;
-        at = scan_text(skip(at, ",\"stack\":"), &end);
-        line->record->stack = muster_reader_text(r, line, (size_t)(end - r->scratch));
-    }
-    if (skip(at, ",\"call\":")) {
-        uint8_t *end = r->scratch;
-        at = scan_text(skip(at, ",\"call\":"), &end);
-        line->record->call = muster_reader_text(r, line, (size_t)(end - r->scratch));
-    }
+    at = scan_kept_text(r, at, ",\"stack\":", line, &line->record->stack);
+    at = scan_kept_text(r, at, ",\"call\":", line, &line->record->call);
+    at = scan_kept_text(r, at, ",\"whole_entry\":", line, &line->record->whole_entry);
+    if (muster_event_is_action_step(line->record->kind) && skip(at, ",\"action\":"))
+        at = scan_label(r, at, line);
     if (r->trace->format != MUSTER_TRACE_FORMAT && skip(at, ",\"as\":"))
         at = scan_repeated(r, skip(at, ",\"as\":"), line);
     /* Reading an earlier line for `as` may have given the place to another kind. */

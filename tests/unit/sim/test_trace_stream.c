@@ -86,6 +86,7 @@ TEST(lines_of_every_kind_are_scanned_and_mean_what_the_library_reads)
     const struct muster_words words = {.members = names, .member_count = 2};
     FILE *file = new_file(HEADER(1));
     struct muster_trace *t = open_file(file);
+    const struct muster_action_label label = {"drain", "w.\"1"};
     uint32_t with_names = 0;
     for (uint16_t kind = 1; kind < MUSTER_EVENT_KINDS; kind++) {
         const bool input = kind < MUSTER_EVENT_EFFECT;
@@ -104,11 +105,16 @@ TEST(lines_of_every_kind_are_scanned_and_mean_what_the_library_reads)
         char line[2048] = "";
         if (!muster_event_type(kind))
             continue;
+        r.whole_entry = "{at: 1s}";
+        r.action = muster_event_is_action_step(kind) ? &label : NULL;
         muster_line_names(muster_line_record(line, &r, "n1", muster_line_note(notes, kind)), &r,
                           &words);
         with_names += strstr(line, "\"names\"") != NULL;
         assert_true(is_scanned(t, line, &scanned));
         assert_same_record(&scanned, &r);
+        assert_string_equal(scanned.whole_entry, r.whole_entry);
+        assert_string_equal(r.action ? scanned.action->name : "drain", label.name);
+        assert_string_equal(r.action ? scanned.action->subject : "w.\"1", label.subject);
         struct muster_trace *read = parse_with_library(line);
         assert_non_null(read);
         assert_same_record(&read->records[0], &r);
