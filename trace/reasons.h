@@ -63,7 +63,8 @@ enum muster_excusable {
     X(CANNOT_JUDGE, "cannot_judge", NEVER, false) /* a check cannot run, or cannot fail */         \
     X(UNSUPPORTED, "unsupported", NEVER, false) /* subject: what the simulation lacks */           \
     X(TOO_BUSY, "too_busy", NEVER, false) /* a search has stopped the run, like the next */        \
-    X(FLOOD, "flood", NEVER, false)
+    X(FLOOD, "flood", NEVER, false)                                                                \
+    X(BLOCKED_MEMBER, "blocked_member", NEVER, false) /* subject: an action that ran meanwhile */
 
 enum muster_reason {
 #define X(id, name, excusable, has_example) MUSTER_REASON_##id,

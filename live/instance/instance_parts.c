@@ -10,6 +10,7 @@
 #include "live/health/health_probe.h"
 #include "live/log/work_warning.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -41,6 +42,20 @@ static void warn_of_work(struct muster_instance *m, const struct muster_record *
     say(m, MUSTER_LIVE_WARNING, "work_unrestricted", text);
 }
 
+/* An application can keep its member from running. A simulation reads the number. */
+static void warn_if_blocked(struct muster_instance *m, muster_dur late)
+{
+    const struct muster_config *c = &muster_live_reload_config(m->reload)->core;
+    char text[TEXT_MAX];
+    if (late <= muster_time_since(c->renew_deadline, c->renew_every))
+        return;
+    (void)snprintf(text, sizeof text,
+                   "the member could not run for %" PRIu64 " ms, which can cost a leader its "
+                   "lease: a callback or the event loop blocked, or the process was paused",
+                   late / MUSTER_MILLISECOND);
+    say(m, MUSTER_LIVE_WARNING, "member_blocked", text);
+}
+
 static void record(void *cookie, const struct muster_record *r)
 {
     struct muster_instance *m = cookie;
@@ -51,6 +66,8 @@ static void record(void *cookie, const struct muster_record *r)
     muster_live_log_work(&m->log, muster_live_host_self(m->host), r, m->policy_work);
     if (r->kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_ACTION && muster_work_is_intent(r->tag))
         warn_of_work(m, r);
+    if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_STALLED && m->config->application)
+        warn_if_blocked(m, r->stalled.late);
     if (m->owner.record)
         m->owner.record(m->options.cookie, r);
     muster_admin_record(m->admin, r);

@@ -70,6 +70,8 @@ const struct muster_pattern muster_patterns[] = {
      DRILL(DEPLOYMENT, PARTITION, NULL, add_service_failure)},
     {"service_paused", "transitions", "The busiest service hangs",
      DRILL(DEPLOYMENT, PAUSE, NULL, add_service_failure)},
+    {"member_stalls", "transitions", "The leader's member stalls, while its application goes on",
+     DRILL(DEPLOYMENT, STALL, check_member_stalls, add_member_stall)},
     {"peers_lost", "transitions", "The busiest machine loses its peers, but not Redis or clients",
      DRILL(DEPLOYMENT, PARTITION, check_peers_lost, add_peers_lost)},
     {"service_disk_hangs", "transitions", "The busiest machine's disk hangs",

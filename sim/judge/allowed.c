@@ -24,6 +24,7 @@ const struct allow_word allow_words[] = {
     {"unexpected_items", MUSTER_REASON_ANOMALY, "unexpected", .rule = "no_unexpected_items"},
     {"uncaught_error", MUSTER_REASON_UNCAUGHT_ERROR, .numbers_vary = true},
     {"ignored_cancel", MUSTER_REASON_LATE_JOB, "ignored_cancel"},
+    {"blocked_member", MUSTER_REASON_BLOCKED_MEMBER},
     {"stopped_work", MUSTER_REASON_LASTING_DAMAGE, "stopped_work"},
     {"throwing", MUSTER_REASON_LASTING_DAMAGE, "throwing", .numbers_vary = true},
     {"flooding", MUSTER_REASON_LASTING_DAMAGE, "flooding"},

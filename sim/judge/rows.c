@@ -18,6 +18,7 @@ const struct judge_row_entry judge_rows[JUDGE_ROWS] = {
     [ROW_REPLIES] = {STAGE_CLOSING, rule_replies},
     [ROW_LOAD] = {STAGE_CLOSING, rule_load},
     [ROW_LOG_FILE] = {STAGE_CLOSING, rule_log_file},
+    [ROW_BLOCKED_MEMBER] = {STAGE_CLOSING, rule_blocked_member},
     [ROW_IGNORED_CANCEL] = {STAGE_CLOSING, rule_ignored_cancel},
     [ROW_SINGLETON] = {STAGE_CLOSING, rule_singleton},
     [ROW_PREPARATION] = {STAGE_QUESTIONS, rule_preparation},

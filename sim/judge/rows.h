@@ -21,6 +21,7 @@ enum judge_row : uint8_t {
     ROW_REPLIES,          /* a command succeeds, but gets only errors */
     ROW_LOAD,             /* the load mostly fails before the faults */
     ROW_LOG_FILE,         /* `never` cannot see what a program logs */
+    ROW_BLOCKED_MEMBER,   /* an application keeps its member from running */
     ROW_IGNORED_CANCEL,   /* an application goes on with a cancelled action */
     ROW_SINGLETON,        /* the program of `while_leading` keeps failing */
     ROW_PREPARATION,      /* `prepare` has not ended */
@@ -82,6 +83,7 @@ void rule_no_request(const struct judge_case *c);
 void rule_replies(const struct judge_case *c);
 void rule_load(const struct judge_case *c);
 void rule_log_file(const struct judge_case *c);
+void rule_blocked_member(const struct judge_case *c);
 void rule_ignored_cancel(const struct judge_case *c);
 void rule_preparation(const struct judge_case *c);
 void rule_lost_items(const struct judge_case *c);

@@ -74,9 +74,9 @@ column_maker add_file_crash;
 const char *column_why_unjudged(const struct muster_column *column, const struct muster_plan *p,
                                 const struct muster_unjudged_demands *unjudged);
 column_check check_standby_hangs, check_peers_lost, check_service_disk, check_stale_replica,
-    check_lone_replica, check_second_failure, check_action_failure;
+    check_lone_replica, check_second_failure, check_action_failure, check_member_stalls;
 column_maker add_service_failure, add_standby_hang, add_peers_lost, add_service_disk_hang,
-    add_repeated_hang, add_stale_replica, add_second_failure, add_action_failure;
+    add_repeated_hang, add_stale_replica, add_second_failure, add_action_failure, add_member_stall;
 /* What to change so that a drill can hit its service; empty if it can. */
 struct plan_scalar column_drill_obstacle(const struct aim *a, const struct muster_column *column);
 /* Whether this failure tests an action better than any other that starts it: without replicas, it

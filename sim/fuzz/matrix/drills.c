@@ -188,6 +188,41 @@ void add_service_disk_hang(const struct cell_turn *c)
     hold(a, e);
 }
 
+static bool is_embedded(const struct muster_scenario *s, uint32_t node)
+{
+    const struct muster_doc *groups = muster_doc_get(muster_doc_get(s->root, "cluster"), "groups");
+    const char *group = s->groups[muster_group_of(s, node)].name;
+    const struct muster_doc *key = muster_doc_get(muster_doc_get(groups, group), "embedded");
+    bool value = false;
+    return key && muster_doc_boolean(key, &value, &(struct muster_diagnostics){0}) == 0 && value;
+}
+
+const char *check_member_stalls(const struct aim *a, const struct muster_matrix_row *)
+{
+    const struct muster_member_set daemons = plan_daemons(a->f);
+    return column_if(muster_member_set_count(daemons) > 1 && a->f->baseline->has_leader &&
+                     muster_member_set_count(
+                         muster_member_set_without(daemons, plan_members(a->f))) == 0 &&
+                     is_embedded(a->f->scenario, muster_member_set_at(daemons, 0)));
+}
+
+/* A pause stops all threads, and a member that is cut off says so in time. Only this leaves an
+ * application at work that has not been told of its lost lease. The member's thread is the one
+ * that renews the lease, with a script. */
+void add_member_stall(const struct cell_turn *c)
+{
+    const struct aim *a = c->a;
+    struct plan_period outage = aim_draw_outage(a);
+    outage.length -= outage.length / 4; /* the time in which a renewal must come */
+    struct muster_plan_entry *e = plan_next_entry(a->p, a->f, MUSTER_FAULT_STALL, outage, a->r);
+    if (!e || !ENTRY_SET(e, WORD("stall", "leader")))
+        return;
+    e->own = true;
+    e->when.event = MUSTER_EVENT_NET_SENT;
+    (void)snprintf(e->when.calls, sizeof e->when.calls, "EVALSHA *");
+    a->p->count++;
+}
+
 /* ---- several ---- */
 
 const char *check_stale_replica(const struct aim *a, const struct muster_matrix_row *)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The rule for the actions of an application with an embedded member: see rows.h. */
+/* The rules for an application with an embedded member: see rows.h. */
 #include "sim/judge/allowed.h"
 #include "sim/judge/rows.h"
 
@@ -29,4 +29,28 @@ void rule_ignored_cancel(const struct judge_case *c)
         for (const struct abandoned_action *a = all->symptoms[p].abandoned; a; a = a->next)
             if (judge_action(c, all->nodes[p].name, a))
                 return;
+}
+
+void rule_blocked_member(const struct judge_case *c)
+{
+    const struct muster_scenario *s = c->facts->scenario;
+    const struct program_facts *all = c->facts->programs;
+    for (uint32_t p = 0; p < s->members && !c->facts->is_stopped; p++) {
+        const struct blocked_member *b = all->symptoms[p].blocked;
+        if (!b)
+            continue;
+        const char *node = all->nodes[p].name;
+        const struct muster_evidence *e =
+            EVIDENCE(BLOCKED_MEMBER, .node = node, .subject = b->action);
+        if (allow_covers(s, e))
+            continue;
+        judge_fail(c, MUSTER_CAUSE_VIOLATION, "service_runs", e,
+                   JUDGE_TEXT(c, "%s blocked its member for %" PRIu64 " ms from %" PRIu64 " s on"
+                                 "%s%s%s, which can cost a leader its lease; do slow work outside "
+                                 "of the member's callbacks and event loop%s",
+                              node, b->length / MUSTER_MILLISECOND, b->from / MUSTER_SECOND,
+                              b->action[0] ? ", during the action '" : "", b->action,
+                              b->action[0] ? "'" : "", allow_advice(s, e).text));
+        return;
+    }
 }

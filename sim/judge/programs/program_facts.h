@@ -51,6 +51,13 @@ struct abandoned_action {
     muster_time at; /* for the first time */
 };
 
+/* The first time that an application has kept its member from running, with no fault to blame. */
+struct blocked_member {
+    muster_time from;
+    muster_dur length;
+    const char *action; /* that was running in the cluster; empty: none */
+};
+
 /* What a node has met or done that may explain a failure. Each pointer may be null. */
 struct node_symptoms {
     const char *missing_feature; /* a sentence about the latest one that the simulation lacks */
@@ -58,6 +65,7 @@ struct node_symptoms {
     const char *spin, *endless_loop;           /* where, and a clause that says what it does */
     const char *logged_event, *log_file; /* it has logged one of `never` to a file */
     const struct abandoned_action *abandoned;
+    const struct blocked_member *blocked;
 };
 
 constexpr uint32_t DEAD_THREADS_MAX = 8; /* names on one node */

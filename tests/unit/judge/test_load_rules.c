@@ -86,6 +86,13 @@ RULE(action_that_ignores_its_cancellation_fails)
     assert_decides(ROW_IGNORED_CANCEL, JUDGE_FAIL, "n2 went on with the action 'drain'");
 }
 
+RULE(application_that_blocks_its_member_fails)
+{
+    assert_passes(ROW_BLOCKED_MEMBER);
+    fx.symptoms[1].blocked = &(struct blocked_member){.length = MUSTER_SECOND, .action = "drain"};
+    assert_decides(ROW_BLOCKED_MEMBER, JUDGE_FAIL, "n2 blocked its member for 1000 ms");
+}
+
 static int leave_unprepared(void **state)
 {
     judge_fixture_reset(state);

@@ -125,6 +125,7 @@ static void record_note(struct native_node *n, uint16_t kind, const json_t *line
 static void take_action(struct native_node *n, uint16_t kind, const json_t *line)
 {
     struct native_daemon *x = n->now.daemon;
+    struct native_deployment *all = n->run->deployment;
     struct muster_world *w = n->run->world;
     const char *action = text_of(line, "action");
     const struct native_action_line facts = {kind, action, number_of(line, "intent"),
@@ -134,7 +135,11 @@ static void take_action(struct native_node *n, uint16_t kind, const json_t *line
     native_actions_take(n, &facts);
     if (facts.result == MUSTER_RESULT_SKIPPED_COOLDOWN)
         repair_note_cooldown(w, strtoull(text_of(line, "until_in"), NULL, 10) * MUSTER_SECOND);
+    if (kind == NOTE(ACTION_ENDED) && strcmp(all->action, action) == 0)
+        all->action_ended = native_now();
     if (kind == NOTE(ACTION_STARTED)) {
+        (void)snprintf(all->action, sizeof all->action, "%s", action);
+        all->action_ended = MUSTER_NEVER;
         (void)snprintf(x->action, sizeof x->action, "%s", action);
         x->acted = native_now();
         muster_remark(w, true, NEVER_RAN, (int)strlen(action), action);
@@ -194,6 +199,40 @@ static void take_abandoned(struct native_node *n, const char *text)
     m->abandoned = a;
 }
 
+/* Whether a fault may have held a thread up since that time, or made it seem so. A single stall
+ * can begin long after its entry. */
+static bool may_be_held_up(const struct native_run *run, muster_time from)
+{
+    const struct muster_scenario *s = run->scenario;
+    const bool is_calm =
+        muster_world_calm_since(run->world) <= from && run->deployment->faults_changed <= from;
+    for (const struct muster_entry *e = s->timeline; e < s->timeline + s->entry_count; e++)
+        if (e->verb == MUSTER_DO_STALL ||
+            (!is_calm && (e->verb == MUSTER_DO_PAUSE || e->verb == MUSTER_DO_SLOW ||
+                          e->verb == MUSTER_DO_DISK || e->verb == MUSTER_DO_CLOCK)))
+            return true;
+    return false;
+}
+
+/* The text's only number is the time in ms. A fault of the network is no excuse: an application
+ * that waits for an answer on the member's thread has this very bug. */
+static void take_blocked(struct native_node *n, const char *text)
+{
+    struct native_run *run = n->run;
+    struct native_deployment *all = run->deployment;
+    struct native_machine *m = &all->machine[muster_machine_of(run->scenario, n->index)];
+    const muster_dur length =
+        strtoull(text + strcspn(text, "0123456789"), NULL, 10) * MUSTER_MILLISECOND;
+    const muster_time from = muster_time_since(native_now(), length);
+    if (!m->daemon || m->blocked || may_be_held_up(run, from))
+        return;
+    struct blocked_member *b = muster_memory_take(&run->memory, sizeof *b);
+    *b = (struct blocked_member){
+        from, length,
+        muster_tool_format(&run->memory, "%s", all->action_ended > from ? all->action : "")};
+    m->blocked = b;
+}
+
 static void take_line(struct native_node *n, const json_t *line)
 {
     struct native_daemon *x = n->now.daemon;
@@ -215,6 +254,8 @@ static void take_line(struct native_node *n, const json_t *line)
         native_singleton_take(n, kind, number_of(line, "code"));
     } else if (strcmp(event, "action_abandoned") == 0) {
         take_abandoned(n, text);
+    } else if (strcmp(event, "member_blocked") == 0) {
+        take_blocked(n, text);
     } else if (strcmp(event, "policy_work") == 0) {
         x->declares_work = true;
         (void)snprintf(x->work, sizeof x->work, "%s", text);

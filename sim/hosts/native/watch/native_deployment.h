@@ -14,6 +14,7 @@ struct native_machine {
     const struct native_node *daemon; /* null: this is no such machine */
     uint64_t bytes[2];                /* of traffic, in the current period and the one before */
     const struct abandoned_action *abandoned; /* by the application of `daemon` */
+    const struct blocked_member *blocked;     /* likewise */
     struct native_hang {
         muster_time since; /* of a pause that has no end; 0: none is open */
         bool is_of_primary;
@@ -38,6 +39,8 @@ struct native_deployment {
     bool has_probe;             /* as opposed to a health file */
     char output[200];           /* of the latest command that has failed, until its action ends */
     muster_time faults_changed; /* when the timeline last began or ended an entry */
+    char action[64];            /* the latest that any daemon has started, … */
+    muster_time action_ended;   /* … and its end; MUSTER_NEVER: it runs */
     struct native_singleton *singleton; /* null: no daemon has started one */
     struct native_action *runs; /* the latest first, like the next */
     struct native_outcome *outcomes;

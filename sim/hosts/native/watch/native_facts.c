@@ -132,6 +132,8 @@ static void report(struct native_run *run)
         const struct native_machine *m = &run->deployment->machine[p];
         if (m->abandoned)
             run->symptoms[m->daemon->index].abandoned = m->abandoned;
+        if (m->blocked)
+            run->symptoms[m->daemon->index].blocked = m->blocked;
     }
     f->nodes = nodes;
     f->saw_fault = run->saw_fault;
