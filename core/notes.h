@@ -228,7 +228,9 @@ extern "C" {
       "this member's vote on the cluster's breaker and mode has left CLOSED and PRIMARY, has "     \
       "changed, or has returned there")                                                            \
     X(JOB_FORGOTTEN, job_forgotten, (entries),                                                     \
-      "an operator has removed a job's entries from the ledger (text: its key)")
+      "an operator has removed a job's entries from the ledger (text: its key)")                   \
+    X(CONDITION_VALUES, condition_values, (step, rule, HEX(values), intent),                       \
+      "the value of each operand in the condition of a step or of a phase's rule")
 
 /* The same table as texts: X(identifier, "name", four times "integer", "what happened"). An integer
  * that is not there is "", one that prints as hexadecimal ends in ":x". */

@@ -3,8 +3,9 @@
 #include "reports/config_coverage.h"
 
 #include "config/yaml/inert_text.h"
+#include "config/yaml/memory_format.h"
 #include "core/base/crc32c.h"
-#include "sim/musterd/coverage/rule_situations.h"
+#include "sim/musterd/coverage/rule_timeline.h"
 #include "sim/os/subprocess.h"
 #include "sim/scenario/stored/relocate.h"
 #include "sim/scenario/stored/short_finding.h"
@@ -133,28 +134,60 @@ void muster_config_coverage_add(struct muster_config_coverage *c, uint32_t rule,
 }
 
 /* A file may be part of several configs. A reason must hold in all of them. */
-static const char *find_reason(const struct muster_config_coverage *c, uint32_t rule)
+static void explain_rule(struct muster_config_coverage *c, uint32_t rule)
 {
-    const char *why = NULL;
+    const struct muster_dead_rule *why = NULL;
+    c->at[rule].advice = "write a scenario in which it takes effect (muster docs config-coverage)";
     for (const struct muster_scenario_rules *s = c->scenarios; s < c->scenarios + c->scenario_count;
          s++) {
         for (uint32_t i = 0; i < s->rules.count; i++) {
+            if (s->index[i] != rule)
+                continue;
             const struct muster_config_rule *r = &s->rules.at[i];
-            struct muster_rule_situation unused;
-            if (s->index[i] == rule &&
-                (muster_rule_situation(s->rules.scenario->configs[r->config], r->id, 0, &unused,
-                                       &why) || !why))
-                return NULL;
+            const struct muster_config *config = s->rules.scenario->configs[r->config];
+            struct muster_rule_situation situation;
+            if (muster_rule_situation(config, r->id, 0, &situation, &why)) {
+                c->at[rule].advice = muster_rule_advice(config, r->id, &situation, &c->memory);
+                return;
+            }
+            if (!why)
+                return;
         }
     }
-    return why;
+    if (why) {
+        c->at[rule].reason = why->reason;
+        c->at[rule].advice = why->remedy;
+    }
 }
 
 void muster_config_coverage_explain(struct muster_config_coverage *c)
 {
     for (uint32_t i = 0; i < c->count; i++)
-        if (!c->reach[i] && !c->at[i].reason)
-            c->at[i].reason = find_reason(c, i);
+        if (!c->reach[i] && !c->at[i].advice)
+            explain_rule(c, i);
+}
+
+static uint32_t count_covered(const struct muster_config_coverage *c)
+{
+    uint32_t covered = 0;
+    for (uint32_t i = 0; i < c->count; i++)
+        covered += c->reach[i] != 0;
+    return covered;
+}
+
+bool muster_config_coverage_reaches(struct muster_config_coverage *c, uint32_t percent,
+                                    const char **ret_why)
+{
+    const uint32_t covered = count_covered(c);
+    const uint32_t needed = (uint32_t)(((uint64_t)c->count * percent + 99) / 100);
+    if (c->count == 0)
+        *ret_why = "no scenario has a musterd config with rules, so there is no coverage to demand";
+    else if (covered < needed)
+        *ret_why = muster_tool_format(
+            &c->memory, "config coverage is %u%% (%u of %u rules); %u%% needs %u more",
+            (unsigned)((uint64_t)covered * 100 / c->count), (unsigned)covered, (unsigned)c->count,
+            (unsigned)percent, (unsigned)(needed - covered));
+    return c->count > 0 && covered >= needed;
 }
 
 /* ---- JSON ---- */
@@ -184,13 +217,31 @@ static enum stored_file file_of(const struct muster_config_coverage *c, const js
     return result;
 }
 
-/* False if these scenarios do not have that rule. */
+/* Until 0.10.0, alternatives that a run could not tell apart were one rule, "… if A or B". It says
+ * nothing about either, and their own rules replace it. */
+static bool is_joint_rule(const json_t *stored)
+{
+    const char *name = json_string_value(json_object_get(stored, "rule"));
+    const char *at = name ? strstr(name, " if ") : NULL;
+    for (int depth = 0; at && *at; at++) {
+        depth += (*at == '(') - (*at == ')');
+        if (depth == 0 && strncmp(at, " or ", strlen(" or ")) == 0)
+            return true;
+    }
+    return false;
+}
+
+/* False if these scenarios do not have that rule, nor any that replace it. */
 static bool read_rule(struct muster_config_coverage *c, const json_t *stored)
 {
     for (uint32_t i = 0; i < c->count; i++) {
         const struct muster_covered_rule *r = &c->at[i];
         if (!has_number(stored, "line", r->line) || !has_number(stored, "checksum", r->checksum) ||
-            !has_text(stored, "rule", r->name) || !has_text(stored, "file", r->path))
+            !has_text(stored, "file", r->path))
+            continue;
+        if (is_joint_rule(stored))
+            return true;
+        if (!has_text(stored, "rule", r->name))
             continue;
         if (has_text(stored, "covered_by", "scenario"))
             muster_config_coverage_add(c, i, MUSTER_BY_SCENARIO);
@@ -233,6 +284,7 @@ json_t *muster_config_coverage_json(const struct muster_config_coverage *c, bool
         }
         muster_json_put_text(o, "missing", muster_rule_absence(r->kind));
         muster_json_put_if_any(o, "reason", r->reason);
+        muster_json_put_if_any(o, "advice", r->advice);
     }
     for (size_t i = 0; with_others && i < json_array_size(c->others); i++)
         muster_json_put(list, NULL, json_incref(json_array_get(c->others, i)));
@@ -265,19 +317,19 @@ static void print_rule(FILE *out, const struct muster_config_coverage *c, uint32
     if (r->reason)
         fprintf(out, " (%s)", r->reason);
     fputc('\n', out);
+    if (r->advice)
+        muster_inert_printf(out, "      to do: %s\n", r->advice);
     muster_memory_free(&m);
 }
 
 void muster_config_coverage_print(FILE *out, const struct muster_config_coverage *c)
 {
-    uint32_t covered = 0, searched = 0;
+    uint32_t searched = 0;
     if (c->count == 0)
         return;
-    for (uint32_t i = 0; i < c->count; i++) {
-        covered += c->reach[i] != 0;
+    for (uint32_t i = 0; i < c->count; i++)
         searched += c->reach[i] == MUSTER_BY_SEARCH;
-    }
-    fprintf(out, "config coverage: %u of %u rules took effect", (unsigned)covered,
+    fprintf(out, "config coverage: %u of %u rules took effect", (unsigned)count_covered(c),
             (unsigned)c->count);
     if (searched > 0)
         fprintf(out, ", %u of them in no saved scenario", (unsigned)searched);

@@ -5,7 +5,8 @@
  *   {"file": "config/policies.yaml", "checksum": 123, "line": 12, "rule": "policy power_fault",
  *    "covered_by": "scenario"}
  *
- * "covered_by" may also be "search". Without it, "missing" and perhaps "reason" describe the gap.
+ * "covered_by" may also be "search". Without it, "missing" and perhaps "reason" describe the gap,
+ * and "advice" says how to close it.
  */
 #ifndef MUSTER_REPORTS_CONFIG_COVERAGE_H
 #define MUSTER_REPORTS_CONFIG_COVERAGE_H
@@ -27,6 +28,7 @@ struct muster_covered_rule {
     enum muster_rule_kind kind;
     uint32_t parent;    /* as in struct muster_config_rule, but among these */
     const char *reason; /* why it is not covered; null: unknown */
+    const char *advice; /* what to do about that; null until it is explained */
 };
 
 /* The rules of a scenario, and the index of each among the covered ones. That is MUSTER_ANY if it
@@ -62,13 +64,17 @@ void muster_config_coverage_add(struct muster_config_coverage *c, uint32_t rule,
                                 enum muster_rule_reach reach);
 /* Add a stored list, which may be null. If one of the files has changed since, nothing is added. */
 void muster_config_coverage_read(struct muster_config_coverage *c, const json_t *stored);
-/* After the last run: find the reasons. */
+/* After the last run: find the reasons and the advice. */
 void muster_config_coverage_explain(struct muster_config_coverage *c);
 
 /* A new list. with_others: as it is to be stored. */
 json_t *muster_config_coverage_json(const struct muster_config_coverage *c, bool with_others);
 /* Print the total, and a line for each rule that is not covered; nothing if there are no rules. */
 void muster_config_coverage_print(FILE *out, const struct muster_config_coverage *c);
+/* Whether at least this many percent of the rules are covered. If not, or if there are no rules,
+ * *ret_why is a sentence in c's memory. */
+bool muster_config_coverage_reaches(struct muster_config_coverage *c, uint32_t percent,
+                                    const char **ret_why);
 /* cobertura.c: write Cobertura XML. A line has a hit only if all its rules are covered. */
 void muster_config_coverage_cobertura(FILE *out, const struct muster_config_coverage *c);
 

@@ -2,6 +2,7 @@
 /* Conditions of steps and rules: compiled, with complaints at the very word where that is to be
  * seen in the file. */
 #include "config/node/action_fields.h"
+#include "config/node/condition_operands.h"
 #include "config/node/enhanced_parts.h"
 #include "config/yaml/source_text.h"
 #include "config/yaml/utf8.h"
@@ -136,4 +137,72 @@ void load_conditions(struct enhanced_load *e)
         compile(e, e->step_condition[i], &c->step[i].condition);
     for (uint32_t i = 0; i < c->phases.rule_count; i++)
         compile(e, e->rule_condition[i], &c->phases.rule[i].condition);
+}
+
+/* ---- conditions that cannot hold ---- */
+
+static const char *why_impossible(const struct muster_condition_step *s)
+{
+    if (s->kind == MUSTER_CONDITION_FAILED)
+        return "nothing runs that action for this type of anomaly; name one of its own chain";
+    if (s->kind == MUSTER_CONDITION_AND)
+        return "its operands contradict each other; correct one, or write `or`";
+    if (s->kind != MUSTER_CONDITION_NUMBER)
+        return "correct it, or remove it";
+    if (s->variable == MUSTER_VARIABLE_SEVERITY || s->variable == MUSTER_VARIABLE_CONFIDENCE)
+        return "compare with a number from 0 to 1";
+    return "the variable never has such a value (muster docs conditions)";
+}
+
+static void check_condition(struct enhanced_load *e, const struct muster_doc *node,
+                            const struct muster_condition *c, struct muster_condition_place place)
+{
+    const struct muster_condition_names names = {fields_actions(e), &e->enhanced->types};
+    char room[2 * MUSTER_CONDITION_TEXT_MAX];
+    struct muster_text t = muster_text_in(room, sizeof room);
+    struct muster_condition_place at_any_severity = place;
+    at_any_severity.least_severity = 0;
+    const uint32_t never = muster_condition_find_impossible(c, at_any_severity);
+    const uint32_t last =
+        never != MUSTER_NAME_NONE ? never : muster_condition_find_impossible(c, place);
+    if (!node || last == MUSTER_NAME_NONE)
+        return;
+    const struct muster_condition operand = muster_condition_operand(c, last);
+    muster_condition_write(&operand, &names, &t);
+    const char *at = strstr(node->text, room);
+    const struct muster_mark mark = mark_of(node, at ? (size_t)(at - node->text) : 0);
+    if (never != MUSTER_NAME_NONE)
+        LOAD_WARNING(e, mark, "'%.120s' can never be true: %s", room,
+                     why_impossible(&c->step[last]));
+    else /* a later report can lower the severity */
+        muster_complain(e->d, MUSTER_SEVERITY_NOTE, mark,
+                        "'%.120s' is never true at a severity that starts the chain; compare with "
+                        "a higher one, or lower 'severity_threshold'", room);
+}
+
+static uint64_t bit_of(uint32_t action)
+{
+    return action < MUSTER_ACTIONS_MAX ? UINT64_C(1) << action : 0;
+}
+
+void check_conditions(struct enhanced_load *e)
+{
+    const struct muster_enhanced_config *c = e->enhanced;
+    uint64_t answers = 0; /* the actions that a phase can choose for any anomaly */
+    for (uint32_t i = 0; c->phases_decide && i < MUSTER_DECISION_COUNT; i++)
+        answers |= bit_of(c->phases.action_of[i]);
+    for (uint32_t i = 0; i < c->phases.rule_count; i++) {
+        answers |= bit_of(c->phases.rule[i].response.action);
+        check_condition(e, e->rule_condition[i], &c->phases.rule[i].condition,
+                        (struct muster_condition_place){MUSTER_FACT_UNKNOWN, UINT64_MAX});
+    }
+    for (const struct muster_chain_policy *p = c->policy; p < c->policy + c->policy_count; p++) {
+        struct muster_condition_place place = {0, answers, p->severity_threshold_ppm};
+        for (uint32_t i = p->first; i < p->first + p->count; i++)
+            place.may_fail |= bit_of(c->step[i].action);
+        for (uint32_t i = p->first; i < p->first + p->count; i++) {
+            place.step++;
+            check_condition(e, e->step_condition[i], &c->step[i].condition, place);
+        }
+    }
 }

@@ -47,6 +47,8 @@ void write_attempts(struct muster_text *t, const struct muster_intents_options *
 
 /* conditions.c */
 void load_conditions(struct enhanced_load *e);
+/* Warn of those that can never be true. The config must be complete and valid. */
+void check_conditions(struct enhanced_load *e);
 
 /* enhanced_write.c */
 void write_restrictions(struct muster_text *t, const struct muster_enhanced_config *c,

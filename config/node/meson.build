@@ -2,6 +2,7 @@
 # A member's config: times, policies, phases, includes.
 config_sources += files(
   'action_fields.c',
+  'condition_operands.c',
   'conditions.c',
   'core_config.c',
   'core_config_write.c',

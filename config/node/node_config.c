@@ -157,6 +157,8 @@ static void load_enhanced(struct enhanced_load *e, const struct muster_doc *root
         muster_times_warn_of_storms(e->core, root, e->d);
     load_attempts(e, root, &c->intents);
     bind_decisions(e);
+    if (e->d->errors == 0)
+        check_conditions(e);
     e->core->enhanced = c;
 }
 

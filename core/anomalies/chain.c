@@ -7,6 +7,9 @@
 #include <assert.h>
 #include <string.h>
 
+/* Effects of one call. Only coverage reads these notes, so they leave the room to all others. */
+#define CONDITION_NOTES_BELOW (MUSTER_EFFECTS_MAX / 8)
+
 static_assert(MUSTER_HISTORY_TEXT_MAX >= MUSTER_NAME_MAX, "a record tells an anomaly's type");
 static_assert(MUSTER_ACTIONS_MAX <= 64, "what failed is a bit of the facts");
 static_assert(MUSTER_POLICY_STEPS_MAX <= 64, "a blocked step is a bit of the anomaly");
@@ -41,6 +44,15 @@ const struct muster_condition_facts *chain_facts(struct muster_enhanced_recovery
             x->facts.active |= UINT64_C(1) << other->type;
     }
     return &x->facts;
+}
+
+void chain_note_condition(struct muster_turn *t, const struct muster_anomaly *x,
+                          const struct muster_condition *c, uint32_t step, uint32_t rule,
+                          uint64_t intent)
+{
+    if (muster_condition_is_compound(c) && t->out->count < CONDITION_NOTES_BELOW)
+        muster_put_note(t->out, MUSTER_NOTE_CONDITION_VALUES, step, rule,
+                        muster_condition_values(c, &x->facts), intent);
 }
 
 struct muster_trigger chain_trigger(const struct muster_enhanced_recovery *e,
@@ -199,6 +211,7 @@ static bool take_step(struct muster_enhanced_recovery *e, struct muster_turn *t,
         return false;
     }
     if (!escalates && !muster_condition_holds(&step->condition, chain_facts(e, x, t->now))) {
+        chain_note_condition(t, x, &step->condition, (uint32_t)(step - e->cfg->step) + 1, 0, 0);
         trigger.remedy = "its condition";
         muster_intents_refuse(&e->base.intents, t, &trigger, MUSTER_RESULT_CONDITION_NOT_MET,
                               &x->block);
@@ -209,6 +222,9 @@ static bool take_step(struct muster_enhanced_recovery *e, struct muster_turn *t,
     if (result == MUSTER_RESULT_SUCCESS) {
         x->chain = MUSTER_CHAIN_WAITS;
         x->intent = muster_intents_runs(&e->base.intents, trigger.action, trigger.subject);
+        if (!escalates)
+            chain_note_condition(t, x, &step->condition, (uint32_t)(step - e->cfg->step) + 1, 0,
+                                 x->intent);
         x->failures = escalates ? 0 : x->failures;
         x->beyond = x->beyond > x->step ? x->beyond : x->step + 1;
     } else if (is_obstacle(result)) {

@@ -74,5 +74,10 @@ const struct muster_condition_facts *chain_facts(struct muster_enhanced_recovery
 /* The trigger by which the anomaly calls for an action. */
 struct muster_trigger chain_trigger(const struct muster_enhanced_recovery *e,
                                     const struct muster_anomaly *x, uint32_t action);
+/* Note the values in a compound condition that was tested with x's facts. step, rule: its place
+ * among all of the config, from 1; the other is 0. intent: of the step's action; 0: none. */
+void chain_note_condition(struct muster_turn *t, const struct muster_anomaly *x,
+                          const struct muster_condition *c, uint32_t step, uint32_t rule,
+                          uint64_t intent);
 
 #endif

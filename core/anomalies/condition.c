@@ -19,7 +19,7 @@ static const char *const level_texts[] = {
 };
 
 static const char *const variable_texts[] = {
-#define X(name, text) text,
+#define X(name, text, meaning) text,
     MUSTER_VARIABLES(X)
 #undef X
 };
@@ -242,10 +242,10 @@ static bool value_of(const struct muster_condition *c, const struct muster_condi
     return fact_ppm(f, s->operand, &right) && relate(left, s->relation, right);
 }
 
-bool muster_condition_holds(const struct muster_condition *c,
-                            const struct muster_condition_facts *f)
+uint64_t muster_condition_values(const struct muster_condition *c,
+                                 const struct muster_condition_facts *f)
 {
-    uint64_t stack = 0; /* the top is the lowest bit */
+    uint64_t values = 0, stack = 0; /* the top is the lowest bit */
     uint32_t depth = 0;
     assert(c->step_count <= MUSTER_CONDITION_TOKENS_MAX);
     for (uint32_t i = 0; i < c->step_count; i++) {
@@ -274,9 +274,16 @@ bool muster_condition_holds(const struct muster_condition *c,
             break;
         }
         assert(depth > 0);
+        values |= (stack & 1) << i;
     }
     assert(depth == (c->step_count > 0));
-    return (stack & 1) != 0;
+    return values;
+}
+
+bool muster_condition_holds(const struct muster_condition *c,
+                            const struct muster_condition_facts *f)
+{
+    return (muster_condition_values(c, f) << 1 >> c->step_count) != 0;
 }
 
 void muster_condition_always(struct muster_condition *ret_condition)

@@ -144,6 +144,14 @@ void muster_condition_facts_init(struct muster_condition_facts *f);
 
 bool muster_condition_holds(const struct muster_condition *c,
                             const struct muster_condition_facts *f);
+/* Bit i is the value of the operand whose last step is i. */
+uint64_t muster_condition_values(const struct muster_condition *c,
+                                 const struct muster_condition_facts *f);
+/* False if its result tells the value of its only comparison or boolean. */
+static inline bool muster_condition_is_compound(const struct muster_condition *c)
+{
+    return c->step_count > 2;
+}
 
 /* Write the text of a condition, with no more parentheses than it needs. Compiled with the same
  * names it gives the same bytes again. A condition that is never true has no text. */

@@ -8,15 +8,17 @@
 #include "core/base/text.h"
 
 #define MUSTER_VARIABLES(X)                                                                        \
-    X(SEVERITY, "severity")                                                                        \
-    X(CONFIDENCE, "confidence")                                                                    \
-    X(RECURRENCE, "recurrence_count")                                                              \
-    X(DURATION, "duration")                                                                        \
-    X(STEP, "step")                                                                                \
-    X(SIMULTANEOUS, "simultaneous_faults")
+    X(SEVERITY, "severity", "how severe the latest report of the anomaly is, from 0 to 1")         \
+    X(CONFIDENCE, "confidence", "how certain that report is, from 0 to 1")                         \
+    X(RECURRENCE, "recurrence_count",                                                              \
+      "how often this type has occurred lately, with this time; also written recurrence")          \
+    X(DURATION, "duration", "seconds since the anomaly became active")                             \
+    X(STEP, "step", "the number of the chain's current step, from 1; 0 while the chain rests")     \
+    X(SIMULTANEOUS, "simultaneous_faults",                                                         \
+      "how many anomalies are active on that member, with this one")
 
 enum muster_variable {
-#define X(name, text) MUSTER_VARIABLE_##name,
+#define X(name, text, meaning) MUSTER_VARIABLE_##name,
     MUSTER_VARIABLES(X)
 #undef X
         MUSTER_VARIABLE_COUNT

@@ -158,6 +158,17 @@ static void note_report(struct muster_enhanced_recovery *e, struct muster_turn *
                          x->origin ? x->origin - 1 : x->facts.recurrence_count);
 }
 
+/* Note the conditions of the rules that have decided, and of those that were asked in vain. */
+static void note_rules(const struct muster_phase_config *c, struct muster_turn *t,
+                       const struct muster_anomaly *x, const struct muster_phase_decision *d)
+{
+    for (uint32_t i = 0; i < c->rule_count && i <= d->end_rule; i++)
+        if (c->rule[i].phase == d->phase &&
+            (i == d->rule || i == d->end_rule ||
+             !muster_condition_holds(&c->rule[i].condition, &x->facts)))
+            chain_note_condition(t, x, &c->rule[i].condition, 0, i + 1, 0);
+}
+
 /* Note why a chain does not start, for its first step. */
 static void refuse_chain(struct muster_enhanced_recovery *e, struct muster_turn *t,
                          struct muster_anomaly *x, const char *remedy)
@@ -239,6 +250,8 @@ static void answer_report(struct muster_enhanced_recovery *e, struct muster_turn
     (void)chain_facts(e, x, t->now);
     struct muster_phase_decision d = decide(e, t, x, comes);
     note_report(e, t, x, &d, &r);
+    if (d.cause != MUSTER_PHASE_BY_CONFIDENCE)
+        note_rules(&e->cfg->phases, t, x, &d);
     x->answered = e->changes;
     x->strength = strength_of(e, x, e->cfg->phases_decide ? d.decision : MUSTER_DECISION_NO_ACTION);
     if (x->comes_again && x->chain == MUSTER_CHAIN_DUE)

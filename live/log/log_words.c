@@ -33,6 +33,7 @@ enum muster_live_level muster_log_level_of(const struct muster_record *r)
     case MUSTER_NOTE_WORK_ASSIGNED:
     case MUSTER_NOTE_WORK_GRANTED:
     case MUSTER_NOTE_HISTORY_DURABLE:
+    case MUSTER_NOTE_CONDITION_VALUES:
         return MUSTER_LIVE_DEBUG;
     case MUSTER_NOTE_DUPLICATE_ID:
     case MUSTER_NOTE_BOOTSTRAP_REFUSED:

@@ -147,6 +147,7 @@ static const struct sentence sentences[MUSTER_EVENT_NOTE + MUSTER_NOTE_COUNT] = 
     NOTE(POLICY_STORED) = {MUSTER_DETAIL, "{p} has stored the operator's command"},
     NOTE(POLICY_UNCONFIRMED) = {MUSTER_HEADLINE, "{p} may not have stored the command: {data}"},
     NOTE(JOB_FORGOTTEN) = {MUSTER_HEADLINE, "{p} removes the job {data} from the ledger"},
+    NOTE(CONDITION_VALUES) = {MUSTER_DETAIL, "{p} tests a condition of its config"},
     NOTE(POLICY_FAULT) = {MUSTER_HEADLINE, "{p} drops a decision of its policy: {data}"},
     NOTE(ANOMALY_FORWARDED) = {MUSTER_HEADLINE,
                                "{p} decides on an anomaly of {subject}: {decision} ({cause})"},

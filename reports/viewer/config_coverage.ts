@@ -14,7 +14,8 @@ function ruleTable(rules: ConfigRule[]): HTMLElement {
     return element('table', 'config-rules', element('tbody', '', ...rules.map((rule) =>
         element('tr', rule.covered_by ? 'covered' : 'uncovered',
                 element('td', '', String(rule.line)), element('td', '', rule.rule),
-                element('td', '', outcome(rule))))));
+                element('td', '', outcome(rule)),
+                ...rule.advice ? [element('td', '', `To do: ${rule.advice}`)] : []))));
 }
 
 export function coveredShare(rules: ConfigRule[]): string {

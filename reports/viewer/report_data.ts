@@ -217,6 +217,7 @@ export interface ConfigRule {
     covered_by?: 'scenario' | 'search';
     missing?: string;
     reason?: string;
+    advice?: string;
 }
 
 /* For each fault: while it lasted and after it, which rules fired in which state. */

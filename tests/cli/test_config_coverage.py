@@ -44,6 +44,7 @@ transitions:
 DEAD = {"radio_fault step 4 (restart_radio)": "no report makes the condition true",
         "radio_fault step 4 if severity > 0.9 and severity < 0.6":
             "no report makes the condition true",
+        "radio_fault step 4 needs severity < 0.6": "no phase leaves such an anomaly to its policy",
         "CRUISE rule 2 (severity >= 0.95)": "another rule or severity class always decides instead"}
 
 
@@ -155,6 +156,114 @@ class ConfigCoverage(Case):
         self.assertIn("radio_fault step 2 if restart_radio_failed", covered)
         self.assertNotIn("radio_fault step 2 if severity >= 0.8", covered)
 
+    def use_condition(self, condition):
+        self.write("config/all.yaml", "recovery_policies:\n  radio_fault:\n"
+                   "    severity_threshold: 0.1\n    escalation_chain:\n"
+                   "      - action: restart_radio\n"
+                   f"      - {{action: alert_ground, condition: {condition}}}\n")
+
+    def deciding(self, *entries, more=""):
+        self.story(*entries, more=more)
+        self.muster("run", "x.yaml", "--coverage", "c.json")
+        covered = {rule["rule"] for rule in self.rules() if "covered_by" in rule}
+        os.remove(self.path("c.json"))
+        return {name for rule in covered
+                for name in re.findall(r"(?:step 2|rule 1) ((?:if|needs|unless|without) .*)", rule)}
+
+    def test_an_operand_counts_only_if_the_result_depends_on_it(self):
+        fails = "targets: {a: {runs: restart_radio, result: fail}, b: {runs: default}}"
+        self.use_condition("duration > 0.5 or restart_radio_failed")
+        self.assertEqual(self.deciding(report(0.6)), {"if duration > 0.5"})
+        self.assertEqual(self.deciding(report(0.6), more=fails), set())
+        self.use_condition("severity > 0.5 and restart_radio_failed")
+        self.assertEqual(self.deciding(report(0.6)), {"needs restart_radio_failed"})
+        self.assertEqual(self.deciding(report(0.3)), set())
+        self.assertEqual(self.deciding(report(0.3), more=fails), {"needs severity > 0.5"})
+        self.use_condition("not (severity > 0.5 or b_fault and step == 2)")
+        self.assertEqual(self.deciding(report(0.6)), {"unless severity > 0.5"})
+        self.assertEqual(self.deciding(report(0.3)), {
+            "if not (severity > 0.5 or b_fault and step == 2)", "without b_fault"})
+
+    def test_the_operands_of_a_phases_rule_count_while_it_is_asked(self):
+        self.write("config/all.yaml", "phases:\n  UP:\n    escalation_rules:\n      - condition: "
+                   "severity > 0.5 and (confidence > 0.9 or b_fault)\n        action: ALERT_ONLY\n")
+        self.assertEqual(self.deciding(report(0.6)), {"if confidence > 0.9"})
+        self.assertEqual(self.deciding(report(0.3)), {"needs severity > 0.5"})
+        self.assertEqual(self.deciding(report(0.6).replace("ce: 1", "ce: 0.1")), set())
+
+    @pytest.mark.ci
+    def test_saved_scenarios_notice_the_loss_of_any_operand(self):
+        whole = "(duration > 40 or restart_radio_failed) and recurrence < 3 and not b_fault"
+        self.use_condition(whole)
+        self.story("{at: 50s, crash: leader, for: 10s}")
+        self.muster("fuzz", "x.yaml", "--runs", "1", "--new-scenarios", "new",
+                    "--min-coverage", "100")
+        self.muster("run", "new", "--min-coverage", "100")
+        for operand in ("duration > 40 or ", " or restart_radio_failed", " and recurrence < 3",
+                        " and not b_fault", "(duration > 40 or restart_radio_failed) and "):
+            self.use_condition(whole.replace(operand, ""))
+            self.muster("run", "new", "--quiet", code=2)
+
+    def test_a_share_of_the_rules_can_be_demanded(self):
+        self.use_condition("severity > 0.5")
+        self.story(report(0.6))
+        self.muster("run", "x.yaml", "--min-coverage", "66")
+        done = self.run_("run", "x.yaml", "--min-coverage", "67", "--coverage", "c.json", code=2,
+                         program="muster")
+        self.assertIn("coverage is 66% (4 of 6 rules); 67% needs 1 more", done.stderr)
+        self.story(report(0.3))
+        self.muster("run", "x.yaml", "--min-coverage", "67", "--coverage", "c.json")
+        self.muster("run", "x.yaml", "--min-coverage", "101", code=64)
+        self.story(config="{}")
+        for command in ["run"], ["fuzz", "--runs", "1"]:
+            self.assertIn("no scenario has a musterd config with rules", self.run_(
+                *command, "x.yaml", "--min-coverage", "1", code=2, program="muster").stderr)
+
+    def test_each_uncovered_rule_has_advice_that_works(self):
+        self.story()
+        said = self.muster("run", "x.yaml", "--coverage", "c.json")
+        rows = re.findall(r"(?m)^  config/.*\n(.*)", said)
+        self.assertTrue(rows and all(row.startswith("      to do: ") for row in rows), said)
+        advice = {rule["rule"]: rule["advice"] for rule in self.rules() if "missing" in rule}
+        self.assertEqual(advice["transition DOCKED to SAFE_MODE"],
+                         "enter the phase DOCKED and then SAFE_MODE")
+        for rule in "radio_fault step 3 (enter_safe_mode)", "thresholds.retry_failures_1h":
+            self.story("{at: 60s, %s}" % re.search("`(.*)`", advice[rule])[1])
+            self.assertIn(rule, self.covered())
+
+    def test_joint_alternatives_of_0_10_0_give_way_to_their_own_rules(self):
+        self.use_condition("severity > 0.9 or duration > 900 or restart_radio_failed")
+        self.story()
+        self.covered()
+        stored = json.loads(self.read("c.json"))
+        own = next(rule for rule in stored["config"] if rule["rule"].endswith("if severity > 0.9"))
+        place = {key: own[key] for key in ("file", "checksum", "line")}
+        stored["config"] = [
+            place | {"rule": "radio_fault step 2 if " + text, "covered_by": "scenario"}
+            for text in ("severity > 0.9", "duration > 900 or restart_radio_failed")]
+        self.write("c.json", json.dumps(stored))
+        self.assertEqual(self.covered(), {own["rule"]})
+
+    def test_lint_finds_a_condition_that_can_never_hold(self):
+        for condition, said in {
+                "duration > 9 or severity >= 80": ":6:59: warning: 'severity >= 80' can never",
+                "confidence > 0.9 and confidence < 0.6": "contradict each other",
+                "recurrence > 1 and recurrence < 2": "contradict each other",
+                "b_fault and not b_fault": "contradict each other",
+                "severity > HIGH and severity < 0.9": "contradict each other",
+                "step == 3": "never has such a value",
+                "simultaneous_faults < 1": "never has such a value",
+                "safe_mode_failed": "nothing runs that action for this type",
+                "severity < 0.05": "note: 'severity < 0.05' is never true at a severity that",
+                "duration > 1 and duration < 1.000002": "",
+                "not confidence < 0.5 and not confidence >= 0.5": "",
+                "severity > confidence and severity < 0.2": "",
+                "step == 2 and restart_radio_failed and alert_ground_failed": "",
+                "severity == MEDIUM and recurrence == 0": ""}.items():
+            self.use_condition(condition)
+            output = self.run_("lint", "config/all.yaml", program="muster").stderr
+            self.assertTrue(said in output if said else output == "", (condition, output))
+
     def test_a_forced_step_does_not_cover_its_condition(self):
         self.write("config/all.yaml", POLICIES.replace(
             "auto_escalate_on_failure: false", "escalation_failure_threshold: 1").replace(
@@ -245,9 +354,11 @@ class ConfigCoverage(Case):
         self.assertEqual(os.listdir(self.path("findings")), [])
         self.muster(*fuzz, "--new-scenarios", "new")
         os.remove(self.path("c.json"))
-        self.muster("run", "new", "--strict", "--coverage", "c.json")
+        self.muster("run", "new", "--coverage", "c.json")
         self.assertEqual(self.missing(), DEAD)
         self.assertIn("saved 0 new", self.muster(*fuzz[:4], "--new-scenarios", "new"))
+        self.write("config/policies.yaml", POLICIES.replace(" and severity < 0.6", ""))
+        self.muster("run", "new", "--strict")
         self.write("config/policies.yaml", POLICIES.replace(" or restart_radio_failed", ""))
         said = self.muster("run", "new", "--quiet", code=2)
         self.assertRegex(said, r"^FAILED +radio_fault-step-2-if-restart_radio_failed ")

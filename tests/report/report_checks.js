@@ -106,6 +106,7 @@ export const checks = {
         assert.match(await textOf(page, '.suite'), /Config coverage: 0 of 1 rules/i);
         assert.match(await textOf(page, '.config-rules .uncovered'),
                      /2\s*thresholds.retry_failures_1h\s*never started an action/);
+        assert.match(await textOf(page, '.config-rules .uncovered'), /To do: set .*failures_1h: 6/);
         assert.deepEqual(page.errors, []);
     },
 

@@ -2,15 +2,6 @@
 /* See condition_parts.h. */
 #include "sim/musterd/coverage/condition_parts.h"
 
-/* The steps from `first` until before `end`, as a condition. */
-static struct muster_condition slice(const struct muster_condition *c, uint32_t first, uint32_t end)
-{
-    struct muster_condition part = *c;
-    memmove(part.step, c->step + first, (end - first) * sizeof *c->step);
-    part.step_count = end - first;
-    return part;
-}
-
 static bool is_operator(const struct muster_condition_step *s)
 {
     return s->kind == MUSTER_CONDITION_NOT || s->kind == MUSTER_CONDITION_AND ||
@@ -40,7 +31,7 @@ enum truth condition_truth(const struct muster_condition *c,
             if ((right > stack[top]) == (s->kind == MUSTER_CONDITION_OR))
                 stack[top] = right;
         } else if (is_known(s, known)) {
-            const struct muster_condition leaf = slice(c, i, i + 1);
+            const struct muster_condition leaf = muster_condition_operand(c, i);
             stack[++top] = muster_condition_holds(&leaf, facts) ? TRUTH_TRUE : TRUTH_FALSE;
         } else {
             stack[++top] = TRUTH_UNKNOWN;
@@ -49,62 +40,52 @@ enum truth condition_truth(const struct muster_condition *c,
     return stack[top];
 }
 
-/* The first step of the operand that ends before `end`. */
-static uint32_t start_of(const struct muster_condition *c, uint32_t end)
+/* List the operands inside the one that ends at `last`. */
+static void add_parts(const struct muster_condition *c, uint32_t last, bool is_negated,
+                      struct condition_parts *parts)
 {
-    for (uint32_t missing = 1; missing > 0;) {
-        const struct muster_condition_step *s = &c->step[--end];
-        if (!is_operator(s))
-            missing--;
-        else if (s->kind != MUSTER_CONDITION_NOT)
-            missing++;
-    }
-    return end;
-}
-
-static void add_parts(const struct muster_condition *c, struct condition_parts *parts,
-                      struct muster_condition *unrecorded)
-{
-    const uint32_t last = c->step_count - 1;
-    if (c->step[last].kind == MUSTER_CONDITION_OR) {
-        const uint32_t middle = start_of(c, last);
-        const struct muster_condition left = slice(c, 0, middle), right = slice(c, middle, last);
-        add_parts(&left, parts, unrecorded);
-        add_parts(&right, parts, unrecorded);
+    const uint8_t kind = c->step[last].kind;
+    const bool value = kind == MUSTER_CONDITION_OR;
+    if (kind == MUSTER_CONDITION_NOT)
+        add_parts(c, last - 1, !is_negated, parts);
+    if (kind != MUSTER_CONDITION_AND && kind != MUSTER_CONDITION_OR)
         return;
-    }
-    bool is_recorded = true;
-    for (uint32_t i = 0; i <= last; i++)
-        is_recorded &= is_known(&c->step[i], RECORDED);
-    if (is_recorded) {
-        parts->at[parts->count++] = *c;
-    } else if (unrecorded->step_count == 0) {
-        *unrecorded = *c;
-    } else {
-        memcpy(unrecorded->step + unrecorded->step_count, c->step, c->step_count * sizeof *c->step);
-        unrecorded->step_count += c->step_count;
-        unrecorded->step[unrecorded->step_count++].kind = MUSTER_CONDITION_OR;
+    const uint32_t ends[] = {muster_condition_operand_start(c, last - 1) - 1, last - 1};
+    for (uint32_t i = 0; i < 2; i++) {
+        if (c->step[ends[i]].kind != kind)
+            parts->at[parts->count++] =
+                (struct condition_part){ends[i], value, value != is_negated};
+        add_parts(c, ends[i], is_negated, parts);
     }
 }
 
 void condition_split(const struct muster_condition *c, struct condition_parts *ret)
 {
-    struct muster_condition unrecorded = {0};
     ret->count = 0;
-    if (c->step_count > 1 || (c->step_count == 1 && c->step[0].kind != MUSTER_CONDITION_ALWAYS))
-        add_parts(c, ret, &unrecorded);
-    if (unrecorded.step_count > 0)
-        ret->at[ret->count++] = unrecorded;
+    if (c->step_count == 0)
+        return;
+    const uint32_t last = c->step_count - 1;
+    if (c->step[last].kind != MUSTER_CONDITION_OR && c->step[last].kind != MUSTER_CONDITION_ALWAYS)
+        ret->at[ret->count++] = (struct condition_part){last, true, true};
+    add_parts(c, last, false, ret);
 }
 
-bool condition_part_holds(const struct condition_parts *parts, uint32_t part,
-                          const struct muster_condition_facts *facts, uint32_t known)
+/* Every operator above the part must pass its value on, so that operator's other operand must be
+ * false in an `or`, and true in an `and`. */
+bool condition_part_decides(const struct muster_condition *c, struct condition_part part,
+                            uint64_t values)
 {
-    const enum truth own = condition_truth(&parts->at[part], facts, known);
-    for (uint32_t i = 0; i < parts->count; i++)
-        if (i != part && condition_truth(&parts->at[i], facts, known) >= own)
+    for (uint32_t i = part.last + 1; i < c->step_count; i++) {
+        const uint8_t kind = c->step[i].kind;
+        if ((kind != MUSTER_CONDITION_AND && kind != MUSTER_CONDITION_OR) ||
+            muster_condition_operand_start(c, i) > part.last)
+            continue;
+        const uint32_t middle = muster_condition_operand_start(c, i - 1);
+        const uint32_t other = part.last < middle ? i - 1 : middle - 1;
+        if ((values >> other & 1) == (kind == MUSTER_CONDITION_OR))
             return false;
-    return own != TRUTH_FALSE;
+    }
+    return (values >> part.last & 1) == part.value;
 }
 
 static void add_value(struct fact_values *v, uint64_t value, uint64_t least, uint64_t most)

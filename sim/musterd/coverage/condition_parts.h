@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Analyzes conditions for coverage: their alternatives, their truth when only some facts are known,
+/* Analyzes conditions for coverage: their operands, their truth when only some facts are known,
  * and the values at which that changes. */
 #ifndef MUSTER_SIM_MUSTERD_COVERAGE_CONDITION_PARTS_H
 #define MUSTER_SIM_MUSTERD_COVERAGE_CONDITION_PARTS_H
 
-#include "core/anomalies/condition_inside.h"
+#include "config/node/condition_operands.h"
 
-#define CONDITION_PARTS_MAX (MUSTER_CONDITION_TOKENS_MAX / 2 + 1)
+#define CONDITION_PARTS_MAX MUSTER_CONDITION_TOKENS_MAX
 #define FACT_VALUES_MAX     256
 
 /* Sets of variables have a bit for each. These are in the records of every step. */
@@ -19,18 +19,25 @@ enum truth { TRUTH_FALSE, TRUTH_UNKNOWN, TRUTH_TRUE };
 enum truth condition_truth(const struct muster_condition *c,
                            const struct muster_condition_facts *facts, uint32_t known);
 
+/* An operand of `and` or `or`. It decides if the condition would have had the other result without
+ * it. A whole condition is a part too, which decides if it is true. */
+struct condition_part {
+    uint32_t last; /* of its steps */
+    bool value;    /* with which it decides: true in `or`, false in `and` */
+    bool result;   /* of the condition then; `not` turns it around */
+};
+
 struct condition_parts {
-    struct muster_condition at[CONDITION_PARTS_MAX];
+    struct condition_part at[CONDITION_PARTS_MAX];
     uint32_t count;
 };
 
-/* Split a condition at its outermost `or`. Alternatives that need more than RECORDED stay together,
- * because a run does not show which of them was true. `always` has no parts. */
+/* List the operands at every depth, from the left. The whole condition comes first, unless it is
+ * `always` or an `or`. */
 void condition_split(const struct muster_condition *c, struct condition_parts *ret);
-/* Given that the whole condition is true: whether this part certainly is, while no other
- * is known to be. */
-bool condition_part_holds(const struct condition_parts *parts, uint32_t part,
-                          const struct muster_condition_facts *facts, uint32_t known);
+/* values: of muster_condition_values. */
+bool condition_part_decides(const struct muster_condition *c, struct condition_part part,
+                            uint64_t values);
 
 /* Distinct values in the order in which they were added, in millionths. */
 struct fact_values {

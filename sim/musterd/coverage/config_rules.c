@@ -41,10 +41,10 @@ const char *muster_rule_absence(enum muster_rule_kind kind)
         return "never entered";
     case MUSTER_RULE_TRANSITION:
         return "never taken";
-    case MUSTER_RULE_STEP_TRUE:
+    case MUSTER_RULE_STEP_PART:
     case MUSTER_RULE_CLASS:
     case MUSTER_RULE_PHASE_RULE:
-    case MUSTER_RULE_PHASE_TRUE:
+    case MUSTER_RULE_PHASE_PART:
     case MUSTER_RULE_DEFAULT:
         return "never decided";
     case MUSTER_RULE_FORBIDDEN:
@@ -95,6 +95,33 @@ static const char *text_of(const struct listing *x, const struct muster_conditio
     return NAME("%s", room);
 }
 
+/* Add a rule for each part of a condition. Its name says what the part does: the owner acts "if"
+ * it is true, "needs" it, and so on. A phase's rule itself stands for its whole condition. */
+static void add_parts(struct listing *x, const struct muster_doc *node, struct muster_rule_id id,
+                      const struct muster_condition *c, uint32_t parent, const char *owner)
+{
+    static const char *const words[2][2] = {{"needs", "without"}, {"unless", "if"}};
+    const char *names[CONDITION_PARTS_MAX];
+    struct condition_parts parts;
+    condition_split(c, &parts);
+    for (id.part = 0; id.part < parts.count; id.part++) {
+        const struct condition_part part = parts.at[id.part];
+        const struct muster_condition operand = muster_condition_operand(c, part.last);
+        const char *name = names[id.part] =
+            NAME("%s %s %s", owner, words[part.value][part.result], text_of(x, &operand));
+        unsigned place = 1;
+        for (uint32_t i = 0; i < id.part; i++)
+            place += strcmp(names[i], name) == 0;
+        const bool is_operand = part.last + 1 < c->step_count;
+        if (!is_operand && id.kind == MUSTER_RULE_PHASE_PART)
+            continue;
+        const uint32_t self =
+            add(x, node, id, parent, place > 1 ? NAME("%s (place %u)", name, place) : name);
+        if (self != MUSTER_ANY)
+            x->rules.at[self].is_operand = is_operand;
+    }
+}
+
 /* Whether every severity that starts the chain makes the condition true. */
 static bool is_implied(const struct muster_condition *c, uint32_t threshold_ppm)
 {
@@ -122,11 +149,7 @@ static void add_step(struct listing *x, const struct muster_doc *node, uint32_t 
     const char *name = NAME("%s step %u", p->type, (unsigned)(index - p->first + 1));
     const uint32_t self = add(x, node, ID(STEP, policy, index), parent,
                               NAME("%s (%s)", name, x->recovery->action[step->action].name));
-    struct condition_parts parts;
-    condition_split(&step->condition, &parts);
-    for (uint32_t i = 0; i < parts.count; i++)
-        add(x, condition, ID(STEP_TRUE, policy, index, i), self,
-            NAME("%s if %s", name, text_of(x, &parts.at[i])));
+    add_parts(x, condition, ID(STEP_PART, policy, index), &step->condition, self, name);
     if (!is_implied(&step->condition, p->severity_threshold_ppm))
         add(x, condition, ID(STEP_FALSE, policy, index), parent, NAME("%s condition", name));
 }
@@ -164,11 +187,8 @@ static void add_phase_rules(struct listing *x, const struct muster_doc *list, ui
         const char *name = NAME("%s rule %u", c->phase[phase].name, (unsigned)number);
         const uint32_t self = add(x, node, ID(PHASE_RULE, phase, i), parent,
                                   NAME("%s (%s)", name, text_of(x, &c->rule[i].condition)));
-        struct condition_parts parts;
-        condition_split(&c->rule[i].condition, &parts);
-        for (uint32_t k = 0; k < parts.count && parts.count > 1; k++)
-            add(x, muster_doc_get(node, "condition"), ID(PHASE_TRUE, phase, i, k), self,
-                NAME("%s if %s", name, text_of(x, &parts.at[k])));
+        add_parts(x, muster_doc_get(node, "condition"), ID(PHASE_PART, phase, i),
+                  &c->rule[i].condition, self, name);
     }
 }
 

@@ -14,14 +14,14 @@ enum muster_rule_kind {
     MUSTER_RULE_POLICY,         /* policy */
     MUSTER_RULE_SEVERITY,       /* policy; its threshold holds a chain back */
     MUSTER_RULE_STEP,           /* policy, step */
-    MUSTER_RULE_STEP_TRUE,      /* policy, step; with `part` */
+    MUSTER_RULE_STEP_PART,      /* policy, step; with `part` */
     MUSTER_RULE_STEP_FALSE,     /* policy, step */
     MUSTER_RULE_ESCALATION,     /* failures override a step's condition */
     MUSTER_RULE_PHASE,          /* phase */
     MUSTER_RULE_TRANSITION,     /* phase, next phase */
     MUSTER_RULE_CLASS,          /* phase, level of severity */
     MUSTER_RULE_PHASE_RULE,     /* phase, rule */
-    MUSTER_RULE_PHASE_TRUE,     /* phase, rule; with `part` */
+    MUSTER_RULE_PHASE_PART,     /* phase, rule; with `part` */
     MUSTER_RULE_FORBIDDEN,      /* phase, action */
     MUSTER_RULE_RESTRICTED,     /* phase, action */
     MUSTER_RULE_DEFAULT,        /* global.default_action */
@@ -43,6 +43,7 @@ struct muster_config_rule {
     uint32_t parent; /* index of the rule without which it cannot take effect, or MUSTER_ANY */
     struct muster_mark mark;
     const char *name; /* such as "thermal_fault step 2 (activate_cooling)"; unique in its line */
+    bool is_operand;  /* of `and` or `or` */
 };
 
 struct muster_config_rules {

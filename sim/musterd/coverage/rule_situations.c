@@ -22,12 +22,42 @@ enum progress { CONDITION, HIDDEN, BELOW_THRESHOLD, OTHER_DECISION, FORBIDDEN, R
 /* Whether a step is to run although its condition is false, after failures of earlier ones. */
 enum forcing { UNFORCED, AT_ONCE, IN_SEVERAL_ROUNDS };
 
+static const struct muster_dead_rule WHY_ALWAYS_TRUE = {
+    "it is true for every report", "remove it, or make it stricter"};
+static const struct muster_dead_rule WHY_NEVER_TRUE = {
+    "no report makes the condition true", "correct the condition, or remove it"};
+static const struct muster_dead_rule WHY_HIDDEN = {
+    "the other operands always decide without it", "remove this operand, or correct the others"};
+static const struct muster_dead_rule WHY_BELOW_THRESHOLD = {
+    "that needs a severity below the policy's severity_threshold",
+    "compare with a higher severity, or lower severity_threshold"};
+static const struct muster_dead_rule WHY_NOT_LEFT = {
+    "no phase leaves such an anomaly to its policy",
+    "answer its severity with CONTROLLED_ACTION in some phase"};
+static const struct muster_dead_rule WHY_OVERRULED = {
+    "another rule or severity class always decides instead",
+    "remove the rule, move it up, or give it a stronger response"};
+static const struct muster_dead_rule WHY_FORBIDDEN = {
+    "the action is forbidden in every phase that calls for it",
+    "allow the action in such a phase, or name another one"};
+static const struct muster_dead_rule WHY_UNREACHABLE = {
+    "no transitions lead from initial_phase to this phase",
+    "add a transition to the phase, or remove it"};
+static const struct muster_dead_rule WHY_SAME_PHASE = {
+    "a member refuses to enter the phase that it is in", "remove the transition"};
+static const struct muster_dead_rule WHY_HAS_POLICY = {
+    "the config's `policy` decides instead of the thresholds", "remove the threshold"};
+static const struct muster_dead_rule WHY_DISABLED = {
+    "the action is disabled", "enable the action, or remove the rule"};
+static const struct muster_dead_rule WHY_DRY_RUN = {
+    "dry_run_mode is on", "run a scenario with `dry_run_mode: false` beside its `include`"};
+
 struct search {
     const struct muster_config *config;
     const struct muster_enhanced_config *enhanced; /* null: the basic orchestrator */
     struct muster_rule_id rule;
     const struct muster_condition *condition; /* of the rule; null: it has none */
-    struct condition_parts parts;
+    struct condition_part part;               /* of that, if the rule is one */
     enum forcing forcing;
     uint32_t before[MUSTER_PHASES_MAX]; /* on a shortest path; MUSTER_ANY: there is none */
     struct fact_values values[DIMENSIONS];
@@ -50,8 +80,19 @@ static bool is_of_phase(enum muster_rule_kind kind)
 
 static bool needs_anomaly(enum muster_rule_kind kind)
 {
-    return is_of_policy(kind) || (kind >= MUSTER_RULE_CLASS && kind <= MUSTER_RULE_PHASE_TRUE) ||
+    return is_of_policy(kind) || (kind >= MUSTER_RULE_CLASS && kind <= MUSTER_RULE_PHASE_PART) ||
            (kind >= MUSTER_RULE_DEFAULT && kind <= MUSTER_RULE_MAY_ESCALATE);
+}
+
+static bool is_part(enum muster_rule_kind kind)
+{
+    return kind == MUSTER_RULE_STEP_PART || kind == MUSTER_RULE_PHASE_PART;
+}
+
+static bool runs_step(const struct search *x)
+{
+    return x->rule.kind == MUSTER_RULE_STEP ||
+           (x->rule.kind == MUSTER_RULE_STEP_PART && x->part.result);
 }
 
 /* ---- the values to try ---- */
@@ -174,14 +215,15 @@ static void find_values(struct search *x)
 static enum progress judge_condition(const struct search *x, const struct muster_condition_facts *f)
 {
     const enum muster_rule_kind kind = x->rule.kind;
-    if (kind != MUSTER_RULE_STEP_TRUE && kind != MUSTER_RULE_PHASE_TRUE)
+    if (!is_part(kind))
         return !x->condition || muster_condition_holds(x->condition, f) !=
                                     (kind == MUSTER_RULE_STEP_FALSE || x->forcing)
                    ? REACHED
                    : CONDITION;
-    if (!muster_condition_holds(&x->parts.at[x->rule.part], f))
+    const uint64_t values = muster_condition_values(x->condition, f);
+    if ((values >> x->part.last & 1) != x->part.value)
         return CONDITION;
-    return condition_part_holds(&x->parts, x->rule.part, f, RECORDED) ? REACHED : HIDDEN;
+    return condition_part_decides(x->condition, x->part, values) ? REACHED : HIDDEN;
 }
 
 /* Whether enough steps before the rule's own run, so that their failures can force it. */
@@ -214,7 +256,7 @@ static enum progress judge_policy(const struct search *x, uint32_t phase,
         return BELOW_THRESHOLD;
     if (d.decision != MUSTER_DECISION_CONTROLLED_ACTION || d.action != MUSTER_NAME_NONE)
         return OTHER_DECISION;
-    const bool runs = x->rule.kind == MUSTER_RULE_STEP || x->rule.kind == MUSTER_RULE_STEP_TRUE;
+    const bool runs = runs_step(x);
     return runs && is_forbidden(x, phase, e->step[x->rule.item].action) ? FORBIDDEN : REACHED;
 }
 
@@ -241,7 +283,9 @@ static enum progress judge_decision(const struct search *x, uint32_t phase,
     const bool is_plain =
         d.cause != MUSTER_PHASE_BY_CONFIDENCE && d.action == c->action_of[d.decision];
     bool decides = d.rule == x->rule.item || d.end_rule == x->rule.item;
-    if (kind == MUSTER_RULE_CLASS)
+    if (kind == MUSTER_RULE_PHASE_PART && !x->part.result) /* the rule need only be asked */
+        decides = d.cause != MUSTER_PHASE_BY_CONFIDENCE && d.end_rule > x->rule.item;
+    else if (kind == MUSTER_RULE_CLASS)
         decides = is_plain && f->severity_ppm != MUSTER_FACT_UNKNOWN &&
                   muster_level_of(f->severity_ppm) == x->rule.item &&
                   d.decision == c->phase[phase].decision[x->rule.item];
@@ -304,21 +348,21 @@ static void set_path(const struct search *x, uint32_t phase, struct muster_rule_
 
 /* ---- all situations ---- */
 
-static const char *explain(const struct search *x, enum progress closest)
+static const struct muster_dead_rule *explain(const struct search *x, enum progress closest)
 {
     switch (closest) {
     case CONDITION:
-        return x->rule.kind == MUSTER_RULE_STEP_FALSE ? "it is true for every report"
-                                                      : "no report makes the condition true";
+        return x->rule.kind == MUSTER_RULE_STEP_FALSE || (is_part(x->rule.kind) && !x->part.value)
+                   ? &WHY_ALWAYS_TRUE
+                   : &WHY_NEVER_TRUE;
     case HIDDEN:
-        return "another alternative is always true with it";
+        return &WHY_HIDDEN;
     case BELOW_THRESHOLD:
-        return "that needs a severity below the policy's severity_threshold";
+        return &WHY_BELOW_THRESHOLD;
     case OTHER_DECISION:
-        return is_of_policy(x->rule.kind) ? "no phase leaves such an anomaly to its policy"
-                                          : "another rule or severity class always decides instead";
+        return is_of_policy(x->rule.kind) ? &WHY_NOT_LEFT : &WHY_OVERRULED;
     case FORBIDDEN:
-        return "the action is forbidden in every phase that calls for it";
+        return &WHY_FORBIDDEN;
     case REACHED:
         break;
     }
@@ -326,30 +370,30 @@ static const char *explain(const struct search *x, enum progress closest)
 }
 
 /* Why the rule cannot take effect in any situation; null if it may. */
-static const char *find_obstacle(const struct search *x)
+static const struct muster_dead_rule *find_obstacle(const struct search *x)
 {
     const enum muster_rule_kind kind = x->rule.kind;
     const struct muster_recovery_config *c = &x->config->recovery;
-    const bool is_started = kind == MUSTER_RULE_STEP || kind == MUSTER_RULE_STEP_TRUE;
+    const bool is_started = runs_step(x);
     if (is_of_phase(kind) && x->before[x->rule.owner] == MUSTER_ANY)
-        return "no transitions lead from initial_phase to this phase";
+        return &WHY_UNREACHABLE;
     if (kind == MUSTER_RULE_TRANSITION && x->rule.owner == x->rule.item)
-        return "a member refuses to enter the phase that it is in";
+        return &WHY_SAME_PHASE;
     if (kind == MUSTER_RULE_THRESHOLD && muster_deciding_policy(x->config))
-        return "the config's `policy` decides instead of the thresholds";
+        return &WHY_HAS_POLICY;
     if (!is_started && kind != MUSTER_RULE_FORBIDDEN && kind != MUSTER_RULE_RESTRICTED &&
         kind != MUSTER_RULE_THRESHOLD && kind != MUSTER_RULE_COOLDOWN)
         return NULL;
     const uint32_t action = is_started ? x->enhanced->step[x->rule.item].action : x->rule.item;
     if (!c->enabled || !c->action[action].enabled)
-        return "the action is disabled";
+        return &WHY_DISABLED;
     const bool is_dry = x->enhanced && x->enhanced->dry_run;
-    return is_dry && (is_started || !is_of_phase(kind)) ? "dry_run_mode is on" : NULL;
+    return is_dry && (is_started || !is_of_phase(kind)) ? &WHY_DRY_RUN : NULL;
 }
 
 /* *skip is reduced by the situations that were passed over. */
 static bool enumerate(const struct search *x, uint32_t *skip, struct muster_rule_situation *ret,
-                      const char **ret_why)
+                      const struct muster_dead_rule **ret_why)
 {
     enum progress closest = CONDITION;
     for (uint64_t number = 0; number < COMBINATIONS_MAX; number++) {
@@ -374,15 +418,19 @@ static bool enumerate(const struct search *x, uint32_t *skip, struct muster_rule
 }
 
 static bool search(const struct muster_config *c, struct muster_rule_id rule, enum forcing forcing,
-                   uint32_t *skip, struct muster_rule_situation *ret, const char **ret_why)
+                   uint32_t *skip, struct muster_rule_situation *ret,
+                   const struct muster_dead_rule **ret_why)
 {
     struct search x = {c, c->enhanced, rule, .forcing = forcing};
     if (is_step(rule.kind))
         x.condition = &c->enhanced->step[rule.item].condition;
-    else if (rule.kind == MUSTER_RULE_PHASE_RULE || rule.kind == MUSTER_RULE_PHASE_TRUE)
+    else if (rule.kind == MUSTER_RULE_PHASE_RULE || rule.kind == MUSTER_RULE_PHASE_PART)
         x.condition = &c->enhanced->phases.rule[rule.item].condition;
-    if (x.condition)
-        condition_split(x.condition, &x.parts);
+    if (is_part(rule.kind)) {
+        struct condition_parts parts;
+        condition_split(x.condition, &parts);
+        x.part = parts.at[rule.part];
+    }
     find_values(&x);
     *ret = (struct muster_rule_situation){0};
     *ret_why = find_obstacle(&x);
@@ -396,7 +444,8 @@ static bool search(const struct muster_config *c, struct muster_rule_id rule, en
 
 /* A policy runs if any of its steps does, and failures can force any step but the first. */
 static bool search_steps(const struct muster_config *c, struct muster_rule_id rule, uint32_t skip,
-                         struct muster_rule_situation *ret, const char **ret_why)
+                         struct muster_rule_situation *ret,
+                         const struct muster_dead_rule **ret_why)
 {
     const struct muster_enhanced_config *e = c->enhanced;
     const uint32_t skipped = skip;
@@ -404,7 +453,7 @@ static bool search_steps(const struct muster_config *c, struct muster_rule_id ru
     const enum forcing last = e->auto_escalate ? IN_SEVERAL_ROUNDS : UNFORCED;
     for (enum forcing forcing = is_explained ? UNFORCED : AT_ONCE; forcing <= last; forcing++) {
         for (uint32_t i = 0, policy = 0; i < e->step_count; i++) {
-            const char *why;
+            const struct muster_dead_rule *why;
             while (i >= e->policy[policy].first + e->policy[policy].count)
                 policy++;
             if ((rule.kind == MUSTER_RULE_STEP && i != rule.item) ||
@@ -424,7 +473,8 @@ static bool search_steps(const struct muster_config *c, struct muster_rule_id ru
 }
 
 bool muster_rule_situation(const struct muster_config *c, struct muster_rule_id rule, uint32_t skip,
-                           struct muster_rule_situation *ret, const char **ret_why)
+                           struct muster_rule_situation *ret,
+                           const struct muster_dead_rule **ret_why)
 {
     *ret_why = NULL;
     if (rule.kind == MUSTER_RULE_POLICY || rule.kind == MUSTER_RULE_STEP ||

@@ -15,10 +15,16 @@ struct muster_rule_situation {
     struct muster_condition_facts facts; /* of that; `active` has only the other types */
 };
 
+/* Why a rule cannot take effect, and how to change the config. */
+struct muster_dead_rule {
+    const char *reason, *remedy;
+};
+
 /* Find a situation for a rule. Simple ones come first, and `skip` passes over so many. Returns
  * false if there is no further one. Then *ret_why says why the rule has none at all, or is null.
  * It is a constant. */
 bool muster_rule_situation(const struct muster_config *c, struct muster_rule_id rule, uint32_t skip,
-                           struct muster_rule_situation *ret, const char **ret_why);
+                           struct muster_rule_situation *ret,
+                           const struct muster_dead_rule **ret_why);
 
 #endif

@@ -5,7 +5,6 @@
 #include "config/yaml/memory_format.h"
 #include "core/anomalies/enhanced_config.h"
 #include "sim/document/document_parts.h"
-#include "sim/musterd/coverage/rule_situations.h"
 
 #include <inttypes.h>
 
@@ -149,7 +148,7 @@ bool muster_rule_timeline(const struct muster_config *c, struct muster_rule_id r
     const muster_time elected = 2 * c->lease_ttl + 2 * c->heartbeat_every + c->poll_every;
     struct writer x = {c, m, "", (muster_time_max(from, elected) / PAUSE + 1) * PAUSE};
     struct muster_rule_situation s;
-    const char *why;
+    const struct muster_dead_rule *why;
     if (!muster_rule_situation(c, rule, skip, &s, &why))
         return false;
     const bool is_change = rule.kind == MUSTER_RULE_PHASE || rule.kind == MUSTER_RULE_TRANSITION;
@@ -173,6 +172,51 @@ bool muster_rule_timeline(const struct muster_config *c, struct muster_rule_id r
     return true;
 }
 
+/* ---- in words ---- */
+
+static const char *describe_anomaly(const struct writer *x, const struct muster_rule_situation *s)
+{
+    const struct muster_condition_facts *f = &s->facts;
+    const struct muster_recovery_config *c = &x->config->recovery;
+    const struct muster_anomaly_types *types = &x->config->enhanced->types;
+    const char *text = FORMAT(
+        "report `anomaly: {type: %s%s%s%s}`", s->type, share(x, "severity", f->severity_ppm),
+        share(x, "confidence", f->confidence_ppm),
+        f->recurrence_count > 1 ? FORMAT(", recurrence: %u", (unsigned)f->recurrence_count) : "");
+    if (f->duration > 0)
+        text = FORMAT("%s, after it has been active for %s", text,
+                      muster_doc_of_duration(f->duration, x->memory)->text);
+    for (uint32_t i = 0; i < types->count; i++)
+        if (f->active >> i & 1)
+            text = FORMAT("%s, while %s is active", text, types->name[i]);
+    if (f->simultaneous_faults > 1U + (unsigned)__builtin_popcountll(f->active))
+        text = FORMAT("%s, with %u types active", text, (unsigned)f->simultaneous_faults);
+    for (uint32_t i = 0, named = 0; i < c->action_count; i++)
+        if (f->failed >> i & 1)
+            text = FORMAT("%s%s %s", text, named++ ? " and" : ", and let `targets` fail",
+                          c->action[i].name);
+    return text;
+}
+
+const char *muster_rule_advice(const struct muster_config *c, struct muster_rule_id rule,
+                               const struct muster_rule_situation *s, struct muster_memory *m)
+{
+    const struct writer *x = &(struct writer){c, m};
+    const char *path = "";
+    for (uint32_t i = 0; i < s->path_length; i++)
+        path = FORMAT("%s%s%s", path, i ? " and then " : "enter the phase ",
+                      c->enhanced->phases.phase[s->path[i]].name);
+    if (rule.kind == MUSTER_RULE_PHASE || rule.kind == MUSTER_RULE_TRANSITION)
+        return path[0] ? path : "run a scenario that begins in this phase";
+    const char *deed =
+        s->type ? describe_anomaly(x, s)
+        : rule.kind == MUSTER_RULE_THRESHOLD
+            ? FORMAT("set `health: {leader: {%s}}`", health_beyond(x, rule.owner))
+            : FORMAT("add `trigger: %s`%s", c->recovery.action[rule.item].name,
+                     rule.kind == MUSTER_RULE_COOLDOWN ? " twice within the cooldown" : "");
+    return FORMAT("%s%s%s", path, path[0] ? ", and " : "", deed);
+}
+
 const char *muster_rule_expectation(const struct muster_config *c, const struct muster_record *r,
                                     const struct muster_record *action, muster_time after,
                                     struct muster_memory *m)
@@ -184,6 +228,13 @@ const char *muster_rule_expectation(const struct muster_config *c, const struct 
         return FORMAT("%s, action: %s, result: %s}\n", start,
                       c->recovery.action[r->action_skipped.action].name,
                       muster_result_text(r->action_skipped.result));
+    if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_CONDITION_VALUES && r->condition_values.step) {
+        const struct muster_policy_step *step = &c->enhanced->step[r->condition_values.step - 1];
+        return FORMAT("%s, %s, action: %s}\n", start,
+                      r->condition_values.intent ? "event: action_started"
+                                                 : "result: condition_not_met",
+                      c->recovery.action[step->action].name);
+    }
     if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_PHASE ||
         r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_STARTED) {
         const struct muster_phase_config *phases = &c->enhanced->phases;

@@ -3,7 +3,7 @@
 #ifndef MUSTER_SIM_MUSTERD_COVERAGE_RULE_TIMELINE_H
 #define MUSTER_SIM_MUSTERD_COVERAGE_RULE_TIMELINE_H
 
-#include "sim/musterd/coverage/config_rules.h"
+#include "sim/musterd/coverage/rule_situations.h"
 
 #define MUSTER_RULE_ATTEMPTS 24
 
@@ -19,6 +19,10 @@ struct muster_rule_timeline {
 bool muster_rule_timeline(const struct muster_config *c, struct muster_rule_id rule,
                           uint32_t attempt, muster_time from, struct muster_memory *m,
                           struct muster_rule_timeline *ret);
+
+/* What a scenario should do to bring a rule's situation about, as an imperative clause in *m. */
+const char *muster_rule_advice(const struct muster_config *c, struct muster_rule_id rule,
+                               const struct muster_rule_situation *s, struct muster_memory *m);
 
 /* The key `expect`, in *m, which asserts what a rule has done from the time `after` on. r: the
  * record that shows its effect. action: the action_started that has followed; null: none has. */

@@ -31,6 +31,8 @@ struct run {
     uint32_t step; /* MUSTER_ANY: it is none, or unknown */
     struct muster_condition_facts facts;
     bool may_be_forced; /* by failures, whatever its condition says */
+    bool has_started;
+    struct muster_record values; /* the note about its condition; kind 0: there is none */
 };
 
 /* An action that has started. If it runs on another member, it counts when that accepts it. */
@@ -68,6 +70,26 @@ static void hit(const struct muster_rule_watch *x, const struct muster_record *r
     for (uint32_t i = 0; i < x->rules->count; i++) {
         const struct muster_config_rule *rule = &x->rules->at[i];
         if (rule->config == x->member[r->process]->config && !memcmp(&rule->id, &id, sizeof id))
+            x->took_effect(x->cookie, i, r);
+    }
+}
+
+/* Count the parts that have decided, by a note of a condition's values. */
+static void hit_parts(const struct muster_rule_watch *x, const struct muster_record *r)
+{
+    const struct muster_config *config = config_for(x, r);
+    const bool is_step = r->condition_values.step != 0;
+    const uint64_t item = (is_step ? r->condition_values.step : r->condition_values.rule) - 1;
+    for (uint32_t i = 0; i < x->rules->count; i++) {
+        const struct muster_config_rule *rule = &x->rules->at[i];
+        if (rule->config != x->member[r->process]->config || rule->id.item != item ||
+            rule->id.kind != (is_step ? MUSTER_RULE_STEP_PART : MUSTER_RULE_PHASE_PART))
+            continue;
+        const struct muster_condition *c = is_step ? &config->enhanced->step[item].condition
+                                                   : &config->enhanced->phases.rule[item].condition;
+        struct condition_parts parts;
+        condition_split(c, &parts);
+        if (condition_part_decides(c, parts.at[rule->id.part], r->condition_values.values))
             x->took_effect(x->cookie, i, r);
     }
 }
@@ -143,24 +165,11 @@ static uint32_t known_of(const struct muster_condition_facts *facts)
     return RECORDED & ~(facts->recurrence_count == MUSTER_FACT_UNKNOWN ? VARIABLE(RECURRENCE) : 0);
 }
 
-/* The condition was true: count the parts that are known to have been. */
-static void hit_parts(const struct muster_rule_watch *x, const struct muster_record *r,
-                      struct muster_rule_id id, const struct muster_condition *condition,
-                      const struct muster_condition_facts *facts, uint32_t known)
-{
-    struct condition_parts parts;
-    condition_split(condition, &parts);
-    for (id.part = 0; id.part < parts.count; id.part++)
-        if (condition_part_holds(&parts, id.part, facts, known))
-            hit(x, r, id);
-}
-
 /* Count the rule whose number and justification come next, and go past them. Null if there is no
  * such rule. */
 static const struct muster_phase_rule *take_rule(const struct muster_rule_watch *x,
                                                  const struct muster_record *r, uint32_t phase,
-                                                 struct muster_bytes *text,
-                                                 const struct muster_condition_facts *facts)
+                                                 struct muster_bytes *text)
 {
     const struct muster_phase_config *c = &config_for(x, r)->enhanced->phases;
     uint64_t left = take_number(text) / MUSTER_PPM;
@@ -168,8 +177,6 @@ static const struct muster_phase_rule *take_rule(const struct muster_rule_watch 
         if (c->rule[i].phase != phase || --left > 0)
             continue;
         HIT(PHASE_RULE, phase, i);
-        hit_parts(x, r, (struct muster_rule_id){MUSTER_RULE_PHASE_TRUE, phase, i},
-                  &c->rule[i].condition, facts, known_of(facts) & ~VARIABLE(STEP));
         (void)(take(text, " (") && take(text, c->rule[i].justification) && take(text, ")"));
         return &c->rule[i];
     }
@@ -235,7 +242,7 @@ static uint32_t read_decision(const struct muster_rule_watch *x, const struct mu
         return MUSTER_NAME_NONE;
     }
     const struct muster_phase_rule *rule =
-        take(&text, " by rule ") ? take_rule(x, r, phase, &text, facts) : NULL;
+        take(&text, " by rule ") ? take_rule(x, r, phase, &text) : NULL;
     (void)(take(&text, " by severity") || take(&text, " by default"));
     const enum muster_level level = muster_level_of(facts->severity_ppm);
     if (rule && rule->response.action != action)
@@ -248,7 +255,7 @@ static uint32_t read_decision(const struct muster_rule_watch *x, const struct mu
     if (take(&text, ", not "))
         take_obstacle(x, r, phase, &text);
     if (take(&text, ", no further rules by rule "))
-        (void)take_rule(x, r, phase, &text, facts);
+        (void)take_rule(x, r, phase, &text);
     return action;
 }
 
@@ -341,9 +348,9 @@ static void hit_step(const struct muster_rule_watch *x, const struct muster_reco
     HIT(STEP, policy, run->step);
     if (truth == TRUTH_FALSE)
         HIT(ESCALATION);
-    else if (truth == TRUTH_TRUE || !run->may_be_forced)
-        hit_parts(x, r, (struct muster_rule_id){MUSTER_RULE_STEP_TRUE, policy, run->step},
-                  condition, &run->facts, known);
+    else if (!muster_condition_is_compound(condition) &&
+             (truth == TRUTH_TRUE || !run->may_be_forced))
+        HIT(STEP_PART, policy, run->step);
 }
 
 static struct run *find_run(struct life *life, uint64_t intent)
@@ -394,11 +401,27 @@ static enum muster_cause threshold_in(struct muster_bytes reason)
 static void hit_start(const struct muster_rule_watch *x, const struct start *start)
 {
     const struct muster_record *r = &start->record;
-    const struct run *run = find_run(&x->member[r->process]->life, r->action_started.intent);
-    if (!run)
+    struct run *run = find_run(&x->member[r->process]->life, r->action_started.intent);
+    if (!run) {
         HIT(THRESHOLD, start->threshold, (uint32_t)r->action_started.action);
-    else if (run->step != MUSTER_ANY)
+        return;
+    }
+    run->has_started = true;
+    run->values.time = r->time;
+    if (run->values.kind != 0)
+        hit_parts(x, &run->values);
+    if (run->step != MUSTER_ANY)
         hit_step(x, r, run);
+}
+
+/* The operands that make a step run count once its action starts, like the step. */
+static void on_values(const struct muster_rule_watch *x, const struct muster_record *r)
+{
+    struct run *run = find_run(&x->member[r->process]->life, r->condition_values.intent);
+    if (r->condition_values.intent == 0 || (run && run->has_started))
+        hit_parts(x, r);
+    else if (run)
+        run->values = *r;
 }
 
 static void on_started(const struct muster_rule_watch *x, const struct muster_record *r)
@@ -550,6 +573,9 @@ void muster_rule_watch_record(struct muster_rule_watch *x, const struct muster_r
         break;
     case MUSTER_NOTE_ACTION_ENDED:
         on_ended(&m->life, r);
+        break;
+    case MUSTER_NOTE_CONDITION_VALUES:
+        on_values(x, r);
         break;
     case MUSTER_NOTE_PHASE:
         on_phase(x, r);

@@ -34,11 +34,12 @@ TEST_IN(set_up, condition_that_does_not_hold_gives_way_at_once)
     advance(LATER + S(2));
     assert_int_equal(started(), ACTIONS);
     assert_true(says("step=0")); /* both of the rest */
-    assert_int_equal(out.count, 2);
-    for (uint32_t i = 0; i < 2; i++) { /* … and each is told */
+    assert_int_equal(out.count, 3);
+    assert_int_equal(out.at[0].note, MUSTER_NOTE_CONDITION_VALUES);
+    for (uint32_t i = 1; i < 3; i++) { /* … and each is told */
         assert_int_equal(out.at[i].note, MUSTER_NOTE_ACTION_SKIPPED);
         assert_int_equal(out.at[i].arg[0], MUSTER_RESULT_CONDITION_NOT_MET);
-        assert_int_equal(out.at[i].arg[1], i == 0 ? ALERT : ENTER_SAFE);
+        assert_int_equal(out.at[i].arg[1], i == 1 ? ALERT : ENTER_SAFE);
     }
 }
 

@@ -205,3 +205,43 @@ TEST_IN(with_one_policy, step_has_its_own_timeout_times_the_default_multiplier)
     assert_int_equal(action->kind, MUSTER_OUT_ACTION);
     assert_int_equal(action->action.timeout, S(6));
 }
+
+static void assert_values(uint64_t step, uint64_t rule, uint64_t values, uint64_t intent)
+{
+    const uint64_t expected[4] = {step, rule, values, intent};
+    assert_int_equal(count_notes(MUSTER_NOTE_CONDITION_VALUES), 1);
+    assert_memory_equal(note(MUSTER_NOTE_CONDITION_VALUES)->arg, expected, sizeof expected);
+}
+
+TEST_IN(with_one_policy, values_of_a_compound_condition_are_noted_with_its_step)
+{
+    add_step(COOLING, "not always");
+    add_step(POWER, "severity > 0.9 or thermal_fault");
+    power_fault(T(0), HIGH);
+    assert_values(2, 0, 0, 0);
+    power_fault(T(1), CRITICAL);
+    assert_values(2, 0, 0b101, muster_intents_runs(&e->base.intents, POWER, 0));
+}
+
+TEST_IN(with_one_policy, values_are_noted_of_the_rules_that_decide_or_are_false)
+{
+    add_rule(LAUNCH, "not not not always", PURGE);
+    add_rule(NOMINAL_OPS, "always", PURGE);
+    add_rule(NOMINAL_OPS, "severity > 0.3 and confidence > 0.5", COOLING);
+    start_in(NOMINAL_OPS);
+    power_fault(T(0), LOW);
+    assert_values(0, 3, 0b010, 0);
+    power_fault(T(1), MEDIUM); /* it is true, but the rule before it has decided */
+    assert_int_equal(count_notes(MUSTER_NOTE_CONDITION_VALUES), 0);
+    report_of(T(2), "power_fault", LOW, UNSURE, &leader);
+    assert_int_equal(count_notes(MUSTER_NOTE_CONDITION_VALUES), 0);
+}
+
+TEST_IN(with_one_policy, values_are_not_noted_in_a_call_with_many_effects)
+{
+    add_step(POWER, "always or always");
+    struct muster_turn t = turn(T(0), &leader);
+    for (uint32_t i = 0; i < MUSTER_EFFECTS_MAX; i++)
+        chain_note_condition(&t, &e->anomaly[0], &enhanced.step[0].condition, 1, 0, 0);
+    assert_int_equal(out.count, MUSTER_EFFECTS_MAX / 8);
+}

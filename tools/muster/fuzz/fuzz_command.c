@@ -386,7 +386,7 @@ static int prepare_outputs(const struct muster_options *o, struct muster_fuzz_co
         return problem;
     if (code || (code = muster_output_directory(c->campaign.request.out)))
         return code;
-    if (c->coverage || c->cobertura || c->new_scenarios)
+    if (c->coverage || c->cobertura || c->new_scenarios || c->min_coverage)
         c->rules = muster_suite_rules(&c->suite);
     if (c->coverage) {
         struct muster_coverage *none = calloc(1, sizeof *none);
@@ -480,6 +480,8 @@ static int run_campaign(struct muster_fuzz_command *c)
                                      muster_coverage_save(c->coverage, &x->coverage, c->rules));
     conclude(c, end);
     if (end == MUSTER_JOBS_DONE)
+        x->code = muster_more_severe(x->code, muster_min_coverage_check(c->rules, c->min_coverage));
+    if (end == MUSTER_JOBS_DONE)
         muster_fuzz_save_position(x, true);
     if (end == MUSTER_JOBS_FAILED)
         x->code = MUSTER_EXIT_INTERNAL;
@@ -548,6 +550,6 @@ const struct muster_command muster_command_fuzz = {
                           "checks", "--strict",
                           "reports", "--verbose", "--quiet", "--left-out", "--json",
                               "--github", "--coverage", "--cobertura", "--new-scenarios",
-                              "--code-coverage",
+                              "--min-coverage", "--code-coverage",
                           "overrides", "--with", "--process", "--clock", "--real"),
 };

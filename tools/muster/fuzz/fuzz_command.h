@@ -20,6 +20,7 @@ struct muster_fuzz_command {
     struct muster_shard_state *shards; /* the same, read and sorted */
     size_t shard_count;
     const char *coverage, *cobertura, *new_scenarios; /* null: not written */
+    uint32_t min_coverage;                            /* in percent; 0: none */
     struct muster_config_coverage *rules;             /* null without any of those */
     uint32_t saved_scenarios;
     bool lacks_time_for_rules;

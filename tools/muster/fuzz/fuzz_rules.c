@@ -27,6 +27,7 @@ struct search {
     struct muster_config_coverage *coverage;
     uint32_t rule; /* 0: the scenarios run as they are written; else it aims at rule - 1 */
     uint32_t failed;
+    bool *is_unasserted; /* by covered rule: only scenarios saved for other rules reach it */
     enum muster_jobs_end end;
     int error;                   /* errno of a scenario that could not be saved */
     struct muster_memory memory; /* of one rule in one scenario */
@@ -197,6 +198,9 @@ static void save(struct search *x, struct draft *d, const struct attempt *a)
         return;
     }
     x->command->saved_scenarios++;
+    for (uint32_t i = 0; i < x->coverage->count; i++)
+        x->is_unasserted[i] |= a->took_effect[i] && !(x->coverage->reach[i] & MUSTER_BY_SCENARIO);
+    x->is_unasserted[a->target] = false;
     count(x, a, MUSTER_BY_SCENARIO);
 }
 
@@ -292,11 +296,14 @@ static void count_saved(struct search *x)
 
 /* ---- the search ---- */
 
+/* An operand gets a scenario of its own, whose expectation fails if the operand is removed. */
 static bool is_wanted(const struct search *x, const struct muster_scenario_rules *s, uint32_t rule)
 {
     const uint8_t enough = x->command->new_scenarios ? MUSTER_BY_SCENARIO : UINT8_MAX;
-    return s->index[rule] != MUSTER_ANY && s->rules.at[rule].config == 0 &&
-           !(x->coverage->reach[s->index[rule]] & enough);
+    const uint32_t index = s->index[rule];
+    return index != MUSTER_ANY && s->rules.at[rule].config == 0 &&
+           (!(x->coverage->reach[index] & enough) ||
+            (s->rules.at[rule].is_operand && x->is_unasserted[index]));
 }
 
 /* Several scenarios with the same config would only repeat the attempts. */
@@ -373,6 +380,8 @@ enum muster_jobs_end muster_fuzz_aim_at_rules(struct muster_fuzz_command *c)
     if (!c->rules || c->rules->count == 0)
         return MUSTER_JOBS_DONE;
     struct search x = {c, c->rules};
+    struct muster_memory lasting = {0};
+    x.is_unasserted = muster_memory_take(&lasting, c->rules->count * sizeof *x.is_unasserted);
     run_as_written(&x);
     for (x.rule = 1; aim_in_all(&x); x.rule++)
         continue;
@@ -383,6 +392,7 @@ enum muster_jobs_end muster_fuzz_aim_at_rules(struct muster_fuzz_command *c)
         c->campaign.code = muster_more_severe(c->campaign.code, MUSTER_EXIT_IO);
     }
     muster_memory_free(&x.memory);
+    muster_memory_free(&lasting);
     return x.end;
 }
 

@@ -2,6 +2,7 @@
 /* See config_coverage_files.h. */
 #include "tools/muster/results/config_coverage_files.h"
 
+#include "reports/report.h"
 #include "tools/muster/cli/options.h"
 
 #include <stdlib.h>
@@ -23,4 +24,14 @@ int muster_cobertura_write(const char *path, const struct muster_config_coverage
         return path ? MUSTER_EXIT_IO : 0;
     muster_config_coverage_cobertura(out, c);
     return muster_output_close(out, path);
+}
+
+int muster_min_coverage_check(struct muster_config_coverage *c, uint32_t percent)
+{
+    const char *why;
+    if (percent == 0 || muster_config_coverage_reaches(c, percent, &why))
+        return 0;
+    (void)fflush(stdout);
+    muster_options_say("'--min-coverage' fails: %s", why);
+    return MUSTER_REPORT_UNMET;
 }

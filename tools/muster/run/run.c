@@ -467,6 +467,9 @@ static int run_suite(struct run *x)
         muster_failed_update(&report); /* a comparison, or another clock, may well fail */
     int error = x->rules ? sum_coverage(x) : 0;
     print_totals(x, &report, end, x->request.quiet);
+    if (end == MUSTER_JOBS_DONE)
+        x->code = muster_more_severe(x->code,
+                                     muster_min_coverage_check(x->rules, x->request.min_coverage));
     if (muster_printed_begin(x->out, MUSTER_PRINTED_SUMMARY, false))
         print_totals(x, &report, end, false);
     muster_printed_end();
@@ -552,7 +555,7 @@ const struct muster_command muster_command_run = {
                           "checks", "--strict", "--check-determinism", "--max-events",
                           "reports", "--quiet", "--no-color", "--json", "--github",
                               "--junit-files", "--stats", "--coverage", "--cobertura",
-                              "--code-coverage",
+                              "--min-coverage", "--code-coverage",
                           "files", "--trace-dir", "--trace-failures", "--trace-compact",
                               "--collect",
                           "overrides", "--with", "--process", "--clock", "--real"),

@@ -18,6 +18,7 @@ struct muster_run_request {
     bool logs;           /* stream the output of programs */
     bool verbose;        /* tell the story of every run, not only of failures */
     const char *trace_dir, *coverage, *cobertura, *collect;
+    uint32_t min_coverage; /* in percent; 0: none */
 };
 
 extern const struct muster_option muster_run_options[];

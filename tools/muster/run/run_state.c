@@ -133,7 +133,7 @@ bool muster_run_prepare(struct run *x)
         if (!x->coverage)
             return false;
     }
-    if (x->request.coverage || x->request.cobertura)
+    if (x->request.coverage || x->request.cobertura || x->request.min_coverage)
         x->rules = muster_suite_rules(&x->suite);
     return make_ranges(x);
 }
