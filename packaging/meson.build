@@ -45,6 +45,23 @@ import('pkgconfig').generate(name: 'muster', subdirs: 'muster',
   requires: with_shared ? [] : archive_needs, requires_private: archive_needs,
   install_dir: get_option('libdir') / 'pkgconfig')
 
+wheel_parts = [muster_exe]
+# For other languages, and so only with live/instance.h. No libmusterd.so links to it, because
+# -lmusterd must go on finding the archive, which also has the functions for policies.
+if live_dep.found() and with_shared
+  member_exports = custom_target(output: 'libmusterd.exports', input: '../live/instance.h',
+    capture: true, command: [find_program('list-exports'), host_machine.system(), '@INPUT@'])
+  musterd_shared = shared_library('musterd', name_suffix: 'so.' + abi_version,
+    link_whole: live_lib, dependencies: [trace_dep, daemon_deps], link_depends: member_exports,
+    link_args: ['-Wl,-z,relro,-z,now', # -fhardened adds these only to a program
+      '-Xlinker', '--version-script=' + member_exports.full_path()],
+    override_options: ['b_lundef=' + (get_option('b_sanitize') == 'none').to_string()],
+    install: true)
+  installed_targets += musterd_shared
+  wheel_parts += [musterd_shared, guard_exe]
+endif
+alias_target('wheel-parts', wheel_parts)
+
 daemon_needs = []
 if live_dep.found()
   installed_targets += musterd_archive

@@ -19,7 +19,7 @@ SHORT_TEST_PACKAGES="python3-pytest python3-yaml libcmocka-dev redis-tools mount
 TEST_PACKAGES="$SHORT_TEST_PACKAGES clang-22 patch zsh fish tshark libraft-dev openssl \
 systemd logrotate strace gdb lcov g++ make mandoc doxygen python3-redis libfaketime iproute2 \
 e2fsprogs musl-tools curl procps python3-pip python3-coverage gcovr default-jdk-headless \
-libguava-java libzstd-dev libacl1-dev liblzma-dev libbz2-dev"
+libguava-java libzstd-dev libacl1-dev liblzma-dev libbz2-dev patchelf"
 # shellcheck disable=SC2034
 FUZZ_PACKAGES="clang-22 libclang-rt-22-dev"
 # shellcheck disable=SC2034

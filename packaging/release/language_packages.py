@@ -8,7 +8,7 @@ import json
 import platform
 from pathlib import Path
 
-from archives import File, Files, read_file, write_tar, write_zip
+from archives import File, Files, read_file, read_files, write_tar, write_zip
 from source_tree import ROOT, VERSION
 
 NAME = "muster-sim"
@@ -34,12 +34,17 @@ def record_line(name: str, file: File) -> str:
     return f"{name},sha256={digest},{len(file.data)}\n"
 
 
-def write_wheel(directory: Path, program: Path, licenses: Files, platforms: list[str]) -> Path:
+def write_wheel(directory: Path, programs: list[Path], libraries: list[Path], licenses: Files,
+                platforms: list[str]) -> Path:
+    """`libraries`: libmusterd and those that it brings along, for the module musterd."""
+    module = ROOT / "packaging/python"
     info = f"{PYTHON_STEM}.dist-info"
     tags = "".join(f"Tag: py3-none-{name}\n" for name in platforms)
     files = {
         "pytest_muster.py": read_file(ROOT / "packaging/pytest_muster.py"),
-        f"{PYTHON_STEM}.data/scripts/muster": read_file(program),
+        **read_files(module, sorted([*module.glob("*/*.py"), *module.glob("*/py.typed")])),
+        **{f"musterd/lib/{path.name}": read_file(path) for path in sorted(libraries)},
+        **{f"{PYTHON_STEM}.data/scripts/{path.name}": read_file(path) for path in programs},
         **{f"{info}/licenses/{name}": file for name, file in licenses.items()},
         f"{info}/METADATA": PYTHON_METADATA,
         f"{info}/WHEEL": File(

@@ -15,7 +15,7 @@ from pathlib import Path
 
 from archives import Files, read_file, read_files, write_directory, write_tar
 from language_packages import write_npm_package, write_wheel
-from portable_programs import link_programs
+from portable_programs import link_member_library, link_programs
 from source_tree import ROOT, VERSION, release_time, source_paths
 from third_party import Package, download_sources, notices, packages_of
 
@@ -56,7 +56,9 @@ def licenses(packages: list[Package]) -> Files:
 def pack_programs(tree: Path, out: Path) -> list[Package]:
     """Write the archive, the wheel and the npm package. Returns what they contain of Debian's."""
     prefix, installed = tree / "portable", tree / "debian/tmp/usr"
-    libraries = link_programs(next(tree.glob("obj-*")), prefix)
+    build = next(tree.glob("obj-*"))
+    libraries = link_programs(build, prefix)
+    libraries["member"] = link_member_library(build, tree / "member")
     packages = packages_of(path for paths in libraries.values() for path in paths)
     name = f"{STEM}-linux-{MACHINE}"
     write_tar(out / f"{name}.tar.gz", name, {
@@ -65,10 +67,12 @@ def pack_programs(tree: Path, out: Path) -> list[Package]:
         **{f"share/muster/service/{file}": read_file(tree / "packaging" / file)
            for file in SERVICE_FILES},
         **{f"share/doc/muster/{file}": text for file, text in licenses(packages).items()}})
-    own = licenses(packages_of(libraries["muster"]))
-    write_wheel(out, prefix / "bin/muster", own,  # a static program suits any C library
+    # The static programs suit any C library. Only the module musterd needs a recent glibc.
+    write_wheel(out, [prefix / "bin/muster", prefix / "bin/muster-guard"],
+                list(tree.glob("member/*")),
+                licenses(packages_of(libraries["muster"] | libraries["member"])),
                 [f"manylinux2014_{MACHINE}", f"musllinux_1_1_{MACHINE}"])
-    write_npm_package(out, prefix / "bin/muster", own)
+    write_npm_package(out, prefix / "bin/muster", licenses(packages_of(libraries["muster"])))
     return packages
 
 

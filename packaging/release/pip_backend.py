@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """The PEP 517 backend: compile `muster` against this machine's libraries, and pack it as a wheel.
 
+It also has libmusterd, for the module musterd, if the machine has the libraries for that.
+
 `pip install --config-settings setup-args=-Doptimization=1` passes options to `meson setup`.
 """
 from __future__ import annotations
@@ -53,11 +55,13 @@ def build_wheel(wheel_directory: str, config_settings: dict[str, str | list[str]
     # Inside the tree, source paths are the same in every build, which suits a compiler cache.
     parent = ROOT if os.access(ROOT, os.W_OK) else None
     with tempfile.TemporaryDirectory(prefix="build-", dir=parent) as build:
-        for command in (["meson", "setup", build, str(ROOT), "-Dtests=false", "-Dlive=disabled",
-                         "-Ddebug=false", *options], ["ninja", "-C", build, "tools/muster"]):
+        for command in (["meson", "setup", build, str(ROOT), "-Dtests=false", "-Ddebug=false",
+                         *options], ["ninja", "-C", build, "wheel-parts"]):
             if subprocess.call(command, env=environment):
                 sys.exit(f"could not build muster: {command[0]} failed")
-        return write_wheel(Path(wheel_directory), Path(build, "tools/muster"),
+        return write_wheel(Path(wheel_directory),
+                           [Path(build, "tools/muster"), *Path(build).glob("tools/muster-guard")],
+                           list(Path(build).glob("packaging/libmusterd.so.*[0-9]")),
                            {"LICENSE": read_file(ROOT / "LICENSE")},
                            [re.sub("[-.]", "_", sysconfig.get_platform())]).name
 

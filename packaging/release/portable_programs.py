@@ -2,6 +2,7 @@
 """Link a finished build's objects again, into programs that need no installed packages."""
 from __future__ import annotations
 
+import os
 import re
 import shlex
 import shutil
@@ -23,10 +24,10 @@ def output(build: Path, *command: str | Path) -> str:
     return subprocess.check_output(command, cwd=build, text=True)
 
 
-def link_command(build: Path, name: str, prefix: Path) -> list[str]:
-    words = shlex.split(output(build, "ninja", "-t", "commands", "-s", f"tools/{name}"))
-    (prefix / "bin").mkdir(parents=True, exist_ok=True)
-    words[words.index("-o") + 1] = str(prefix / "bin" / name)
+def link_command(build: Path, target: str, path: Path) -> list[str]:
+    words = shlex.split(output(build, "ninja", "-t", "commands", "-s", target))
+    path.parent.mkdir(parents=True, exist_ok=True)
+    words[words.index("-o") + 1] = str(path)
     return [*words, "-s", "-Wl,--gc-sections"]
 
 
@@ -38,7 +39,7 @@ def static_library(word: str) -> str:
 
 def link_static(build: Path, name: str, prefix: Path) -> set[Path]:
     """Write prefix/bin/name. Returns the system's files that the linker read."""
-    words = list(map(static_library, link_command(build, name, prefix)))
+    words = map(static_library, link_command(build, f"tools/{name}", prefix / "bin" / name))
     done = subprocess.run([*words, *INDIRECT, "-static-pie", "-Wl,--trace"], cwd=build, text=True,
                           capture_output=True, check=False)
     if done.returncode != 0 or OWN_NSS_CALL.search(done.stderr):
@@ -46,21 +47,40 @@ def link_static(build: Path, name: str, prefix: Path) -> set[Path]:
     return {Path(line) for line in done.stdout.splitlines() if re.fullmatch(r"/.*\.a", line)}
 
 
-def link_bundled(build: Path, name: str, prefix: Path) -> set[Path]:
-    """Write prefix/bin/name, and copy its libraries to prefix/lib/muster. Returns the originals."""
+def link_bundled(build: Path, target: str, path: Path, directory: Path) -> set[Path]:
+    """Write `path`, and copy its libraries to `directory`. Returns the originals."""
     # Unlike RUNPATH, RPATH also applies to the libraries' libraries, so they can stay unmodified.
-    output(build, *link_command(build, name, prefix), "-O2", "../packaging/release/bundled_tls.c",
-           "-lcurl", "-lssl", "-lcrypto", "-Wl,--disable-new-dtags,-rpath,$ORIGIN/../lib/muster",
+    output(build, *link_command(build, target, path), "-O2", "-fPIC",
+           Path(__file__).with_name("bundled_tls.c").resolve(), "-lcurl", "-lssl", "-lcrypto",
+           f"-Wl,--disable-new-dtags,-rpath,$ORIGIN/{os.path.relpath(directory, path.parent)}",
            "-Wl,--wrap=SSL_CTX_set_default_verify_paths,--wrap=curl_easy_init")
-    found = re.findall(r"=> (/\S+)", output(build, "ldd", f"tools/{name}"))
-    libraries = {path for path in map(Path, found) if not GLIBC.match(path.name)}
-    (prefix / "lib/muster").mkdir(parents=True, exist_ok=True)
-    for path in libraries:
-        shutil.copyfile(path, prefix / "lib/muster" / path.name)
+    found = re.findall(r"=> (/\S+)", output(build, "ldd", target))
+    libraries = {library for library in map(Path, found) if not GLIBC.match(library.name)}
+    directory.mkdir(parents=True, exist_ok=True)
+    for library in libraries:
+        shutil.copyfile(library, directory / library.name)
+    return libraries
+
+
+def link_member_library(build: Path, directory: Path) -> set[Path]:
+    """Write libmusterd and its libraries to `directory`. Returns the originals of those.
+
+    They get names of their own, because a process loads only one library of each name: Python's
+    modules would otherwise get our OpenSSL and SQLite, or we theirs."""
+    built, = build.glob("packaging/libmusterd.so.*[0-9]")
+    libraries = link_bundled(build, str(built.relative_to(build)), directory / built.name,
+                             directory)
+    names = {library.name: library.name.replace("lib", "libmuster-", 1) for library in libraries}
+    changes = [word for old, new in names.items() for word in ("--replace-needed", old, new)]
+    for old, new in {**names, built.name: built.name}.items():
+        output(directory, "patchelf", *changes, old)
+        output(directory, "patchelf", "--set-soname", new, old)
+        (directory / old).rename(directory / new)
     return libraries
 
 
 def link_programs(build: Path, prefix: Path) -> dict[str, set[Path]]:
     """Returns each program's third-party libraries."""
     return {**{name: link_static(build, name, prefix) for name in STATIC},
-            **{name: link_bundled(build, name, prefix) for name in BUNDLED}}
+            **{name: link_bundled(build, f"tools/{name}", prefix / "bin" / name,
+                                  prefix / "lib/muster") for name in BUNDLED}}

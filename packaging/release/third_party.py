@@ -24,7 +24,8 @@ HEADER_ONLY = Path("/usr/include/xxhash.h")
 COMMON_LICENSES = Path("/usr/share/common-licenses")
 INTRODUCTION = """\
 muster {version} is under the Apache License 2.0 (see LICENSE). This package also contains the
-libraries below, without changes. libgcc comes from the compiler, and Debian has built the others.
+libraries below. libgcc comes from the compiler, and Debian has built the others. Their code is
+unchanged; those in the wheel's musterd/lib have other names, which patchelf has written into them.
 Each is covered by its own license, which follows the list. Those marked * are used under the GNU
 Lesser General Public License.
 
@@ -34,7 +35,7 @@ The source code is distributed beside this package. Pass it on whenever you pass
     {sources}: the libraries marked *
 
 You may modify these libraries, and reverse engineer the programs to debug your changes. To use a
-modified shared library, replace its file in lib/muster. To relink the static programs:
+modified shared library, replace its file in lib/muster. To rebuild the rest:
 
     1. On Debian, unpack the library with `dpkg-source -x NAME.dsc`, and change it.
     2. Build it with `dpkg-buildpackage -b --no-sign`, and install the resulting packages.

@@ -56,6 +56,13 @@ Provides:       %{name}-static = %{version}-%{release}
 The headers and the static library of muster, and its files for pkg-config and
 CMake.
 
+%package -n musterd-libs
+Summary:        Shared library of the daemon musterd
+
+%description -n musterd-libs
+A program that loads this library is a member of the cluster itself. It serves
+bindings for other languages, such as Python.
+
 %package -n musterd-devel
 Summary:        Static library of the daemon musterd
 Requires:       %{name}-devel%{?_isa} = %{version}-%{release}
@@ -132,6 +139,10 @@ fi
 %{_libdir}/libmuster.a
 %{_libdir}/libmuster.so
 %{_libdir}/pkgconfig/muster.pc
+
+%files -n musterd-libs
+%license LICENSE
+%{_libdir}/libmusterd.so.0.11
 
 %files -n musterd-devel
 %{_libdir}/libmusterd.a

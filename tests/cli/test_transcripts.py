@@ -13,6 +13,7 @@ import pytest
 from build_directory import BUILD, ROOT
 from image_case import python_image
 from installed_prefix import install
+from python_member import install_module
 from transcripts import differences, steps_of
 
 PAGES = {page.stem: page for page in [ROOT / 'README.md', *ROOT.glob('docs/*/*.md'),
@@ -45,6 +46,13 @@ def libraries(home):
     if not any(BUILD.glob('packaging/libmuster.[sd]*')):
         pytest.skip('the build is configured without the shared library')
     install(home.parent)
+
+
+def both_languages(home):
+    libraries(home)
+    python = home.parent / 'bin/python3'
+    python.write_text(f'#!/bin/sh\nexec {install_module(home.parent, "/usr/bin/python3")} "$@"\n')
+    python.chmod(0o755)
 
 
 def redis_server(home):
@@ -92,7 +100,7 @@ ROWS = [
     row('write-a-policy', CI, DAEMON, PLAIN, setup=libraries, programs=['make']),
     row('ship-a-policy', CI, DAEMON, PLAIN, pytest.mark.realtime, setup=libraries,
         programs=['make']),
-    row('embed-a-member', SLOW, NATIVE, DAEMON, PLAIN, setup=libraries),
+    row('embed-a-member', SLOW, NATIVE, DAEMON, PLAIN, setup=both_languages),
     row('tutorial', CI, NATIVE),
     row('run-your-service', SLOW, NATIVE, programs=['curl']),
     row('check-your-rules', CI, NATIVE, programs=['curl']),

@@ -8,6 +8,7 @@ import re
 import shlex
 import shutil
 import subprocess
+import sys
 import tempfile
 import unittest
 import unittest.mock
@@ -164,6 +165,11 @@ class CustomDaemon(unittest.TestCase):
         self.assertEqual(self.guard_of('./mydaemon'), PREFIX / 'bin/muster-guard')
         shutil.copy(PREFIX / 'bin/muster-guard', '.')
         self.assertEqual(self.guard_of('./mydaemon'), self.folder / 'muster-guard')
+
+    def test_the_python_module_finds_the_installed_library(self):
+        run(sys.executable, '-Bc', 'import musterd', cwd=ROOT / 'packaging/python')
+        self.assertRegex(' '.join(exported('-D', *LIBRARIES.glob('libmusterd.so*'))),
+                         r'^(muster_(instance|task)_\w+ ?)+$')
 
     def test_a_relative_directory_in_path_provides_no_guard(self):
         run('c++', '-o', 'mydaemon', 'daemon.c',

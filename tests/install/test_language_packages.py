@@ -38,14 +38,14 @@ def write(directory, files):
 
 def pack(directory):
     """A script stands in for the binary, which would take seconds to compress."""
-    write(directory, {'program': f'#!/bin/sh\nexec "{built("tools/muster")}" "$@"\n'})
-    (directory / 'program').chmod(0o700)
+    write(directory, {'muster': f'#!/bin/sh\nexec "{built("tools/muster")}" "$@"\n'})
+    (directory / 'muster').chmod(0o700)
     return [Path(line) for line in run(ROOT / 'packaging/release', sys.executable, '-c', '''
 import sys
 from language_packages import *
 out = Path(sys.argv[1])
-print(write_wheel(out, out / "program", {}, ["any"]))
-print(write_npm_package(out, out / "program", {}))''', directory).splitlines()]
+print(write_wheel(out, [out / "muster"], [], {}, ["any"]))
+print(write_npm_package(out, out / "muster", {}))''', directory).splitlines()]
 
 
 @pytest.fixture(scope='module')

@@ -113,7 +113,7 @@ def prefix(tmp_path_factory):
 def test_checksums_cover_every_file():
     checked = run('sha256sum', '--check', released('SHA256SUMS-*'), cwd=RELEASE)
     assert checked.count(': OK') == len(list(RELEASE.iterdir())) - 1
-    assert checked.count('.deb: OK') == 5
+    assert checked.count('.deb: OK') == 6
 
 
 def test_lgpl_libraries_come_with_license_and_source(prefix):
@@ -145,6 +145,18 @@ def test_wheel_completes_the_tutorial(developer):
     output = developer.sh("sed -i 's/key={order}/key={new_id()}/' examples/tutorial/shop.py\n"
                           'venv/bin/python -m pytest --muster-args=--fail-fast', code=1)
     assert '1 failed, 1 passed' in output and 'charged order' in output
+
+
+def test_wheel_embeds_a_member(developer):
+    developer.sh('python3 -m venv venv')
+    activate = '. venv/bin/activate; export PIP_NO_INDEX=1\n'
+    developer.install('*.whl', 'with pip', activate)
+    (developer.home / 'one.yaml').write_text('{node: n1, state: state, coordinator: {type: local}}')
+    (developer.home / 'one.py').write_text(
+        'import asyncio, musterd\nasync def main():\n'
+        '    async with musterd.Member("one.yaml") as member:\n'
+        '        assert await member.elect_leader()\nasyncio.run(main())\n')
+    developer.sh('venv/bin/python one.py')
 
 
 def test_npm_package_completes_the_tutorial(developer):

@@ -16,6 +16,7 @@ RELATED = {
     'live': 'live_* production-sample musterd/live/* musterd/embed/*',
     'live/admin': 'musterd/admin/*',
     'packaging': 'install/*',
+    'packaging/python': 'musterd/embed/python_*',
     'reports': 'cli/html cli/export verdicts/summary_advice verdicts/named_causes',
     'sim': 'more-fault-kinds example-raft cli/*',
     'sim/campaign': 'cli/fuzz* programs/campaigns programs/budgets verdicts/c*_inputs '
