@@ -294,10 +294,13 @@ def test_a_port_that_worked_later_is_no_cause_and_repeated_lines_are_folded(proj
     assert 'could not connect' not in output and '| again  [5 times]' in output
 
 
-def test_a_retried_check_lists_each_missing_file_once(project):
-    check = {'on': 'client', 'run': ['cat', '/proc/version_signature'], 'within': '1m'}
+@pytest.mark.parametrize('status, listed', [(127, 1), (1, 0)])
+def test_a_retried_check_lists_each_missing_file_once(project, status, listed):
+    """Only a program that could not start gets the list."""
+    script = f'cat /proc/version_signature; exit {status}'
+    check = {'on': 'client', 'run': ['sh', '-c', script], 'within': '1m'}
     output = project.fails('run', scenario(project, **{'finally': [check]}))
-    assert output.count('      /proc/version_signature does not exist') == 1
+    assert output.count('      /proc/version_signature does not exist') == listed
 
 
 def test_the_summary_of_a_campaign_has_the_damaged_file(project):

@@ -11,6 +11,7 @@
 #include "trace/clue_topics.h"
 
 #include <ctype.h>
+#include <sys/wait.h>
 
 /* What a line says about a certificate. Many clients do not print why they reject one. */
 enum { REJECTED = 1, EARLY = 2 };
@@ -56,18 +57,35 @@ static bool is_new(struct muster_doc *seen, const struct muster_record *r, struc
     return true;
 }
 
-void muster_program_obstacles_print(FILE *out, const struct muster_trace *t, uint64_t date)
+static bool runs_programs(const struct muster_trace *t)
+{
+    return t->text && strcmp(t->process, muster_process_command.name) == 0;
+}
+
+/* Most programs probe for something that is missing, and do without it. */
+static bool has_failed_to_start(const struct muster_trace *t)
+{
+    const struct muster_evidence *e = &t->evidence;
+    const struct muster_record *r;
+    if (e->reason == MUSTER_REASON_CANNOT_RUN ||
+        (e->has_status && WIFEXITED(e->status) && WEXITSTATUS(e->status) / 2 == 127 / 2))
+        return true; /* a shell exits with 126 or 127 if it cannot execute a program */
+    for (size_t i = 0; e->reason == MUSTER_REASON_EXITED && (r = muster_trace_at(t, i)); i++)
+        if (r->kind == MUSTER_EVENT_FIRED)
+            return false;
+    return e->reason == MUSTER_REASON_EXITED || e->reason == MUSTER_REASON_CRASH_LOOP ||
+           e->reason == MUSTER_REASON_NOT_READY;
+}
+
+void muster_program_obstacles_print(FILE *out, const struct muster_trace *t)
 {
     const struct muster_record *r;
     struct muster_memory m = {0};
     uint32_t node = UINT32_MAX;
-    if (!t->text || strcmp(t->process, muster_process_command.name) != 0)
+    if (!runs_programs(t) || !has_failed_to_start(t))
         return;
     struct muster_doc *seen = muster_doc_collection(MUSTER_NODE_MAPPING, &m);
-    unsigned errors = certificate_errors(muster_text_bytes(t->evidence.quote));
     for (size_t i = 0; (r = muster_trace_at(t, i)); i++) {
-        if (r->kind == MUSTER_EVENT_NOTE + MUSTER_SERVICE_PRINTED)
-            errors |= certificate_errors(r->data);
         if (r->kind != MUSTER_EVENT_OBSTACLE || r->process >= t->name_count || r->data.size == 0 ||
             muster_record_is_clue(r, MUSTER_CLUE) || !is_new(seen, r, &m))
             continue;
@@ -78,11 +96,22 @@ void muster_program_obstacles_print(FILE *out, const struct muster_trace *t, uin
         muster_inert_printf(out, "      %.*s\n", (int)r->data.size, (const char *)r->data.at);
     }
     muster_memory_free(&m);
+}
+
+void muster_certificate_hint_print(FILE *out, const struct muster_trace *t, uint64_t date)
+{
+    const struct muster_record *r;
     char start[MUSTER_TIMESTAMP_SIZE];
+    if (!runs_programs(t))
+        return;
+    unsigned errors = certificate_errors(muster_text_bytes(t->evidence.quote));
+    for (size_t i = 0; (r = muster_trace_at(t, i)); i++)
+        if (r->kind == MUSTER_EVENT_NOTE + MUSTER_SERVICE_PRINTED)
+            errors |= certificate_errors(r->data);
     muster_timestamp_format(date / MUSTER_SECOND, start);
     if ((errors & EARLY) || (errors && date == MUSTER_DEFAULT_DATE))
         fprintf(out,
-                "\n    A certificate %s valid yet. The clock starts at %s; to start\n"
+                "    A certificate %s valid yet. The clock starts at %s; to start\n"
                 "    today, write `clocks: {date: now}`, in a finding too.\n",
                 (errors & EARLY) ? "is not" : "may not be", start);
 }

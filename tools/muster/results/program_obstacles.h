@@ -7,9 +7,10 @@
 
 #include <stdio.h>
 
-/* Print the refused calls and missing special files of a verified trace, and a hint if its output
- * has a certificate error that `date`, the scenario's, may explain. Prints nothing for a run that
- * passed. */
-void muster_program_obstacles_print(FILE *out, const struct muster_trace *t, uint64_t date);
+/* Both take a verified trace, and print nothing for a run that passed. The first lists the refused
+ * calls and missing special files, if a program has failed to start. */
+void muster_program_obstacles_print(FILE *out, const struct muster_trace *t);
+/* A hint, if the output has a certificate error that `date`, the scenario's, may explain. */
+void muster_certificate_hint_print(FILE *out, const struct muster_trace *t, uint64_t date);
 
 #endif

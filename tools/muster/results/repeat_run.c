@@ -81,6 +81,7 @@ static char *draw_story(const struct muster_scenario *s, struct muster_trace *tr
                            seeds.cpu / muster_time_max(seeds.runs, 1), blame_time,
                            muster_options_say);
         const long before_clues = ftell(out);
+        muster_certificate_hint_print(out, trace, s->date);
         muster_clues_print(out, trace);
         fputs(ftell(out) > before_clues ? "\n" : "", out);
         muster_story_print(out, story, look);
@@ -92,7 +93,7 @@ static char *draw_story(const struct muster_scenario *s, struct muster_trace *tr
         muster_story_free(story);
         free(baseline);
         muster_replay_print_backtrace(out, trace, s);
-        muster_program_obstacles_print(out, trace, s->date);
+        muster_program_obstacles_print(out, trace);
         (void)fclose(out);
     }
     muster_trace_free(trace);
