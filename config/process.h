@@ -59,7 +59,7 @@ struct muster_process {
     /* How many bytes of a file the disk is to keep free for it from the start on, so that a full
      * disk takes them; 0: none. May be null. */
     uint64_t (*disk_room)(const void *config, uint32_t file);
-    /* Declares that members can be exchanged for each other (docs/how-to/model-checking.md): as
+    /* Declares that members can be exchanged for each other (docs/how-to/crash-recovery.md): as
      * `digest`, but of the state that this member would have if each member i had the index
      * renamed[i]. May be
      * null. */

@@ -137,7 +137,7 @@ void muster_config_coverage_add(struct muster_config_coverage *c, uint32_t rule,
 static void explain_rule(struct muster_config_coverage *c, uint32_t rule)
 {
     const struct muster_dead_rule *why = NULL;
-    c->at[rule].advice = "write a scenario in which it takes effect (muster docs config-coverage)";
+    c->at[rule].advice = "write a scenario in which it takes effect (muster docs coverage)";
     for (const struct muster_scenario_rules *s = c->scenarios; s < c->scenarios + c->scenario_count;
          s++) {
         for (uint32_t i = 0; i < s->rules.count; i++) {

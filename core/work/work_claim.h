@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A claim is a work item whose run tells a waiting caller to start its job (docs/musterd/cron.md).
+/* A claim is a work item whose run tells a waiting caller to start its job (docs/musterd/singleton-services.md).
  * The run fails if the caller has left. A claim is not idempotent, and unlike other items
  *   - it is assigned to its submitter, healthy or not, and never offered again;
  *   - it runs even if its member is busy with other items, since its rivals wait for it;

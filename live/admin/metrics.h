@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The metrics, in the text format of Prometheus (docs/monitoring.md). */
+/* The metrics, in the text format of Prometheus (docs/musterd/musterctl.md). */
 #ifndef MUSTER_LIVE_ADMIN_METRICS_H
 #define MUSTER_LIVE_ADMIN_METRICS_H
 

@@ -1,5 +1,5 @@
 # Three members with short times and few polls, so that a lease period has few events; with links
-# that differ, so that few of them fall into one instant. docs/how-to/model-checking.md says what was exhausted
+# that differ, so that few of them fall into one instant. docs/how-to/crash-recovery.md says what was exhausted
 # with it. Never run by itself.
 version: 2
 cluster:

@@ -12,7 +12,7 @@ from pathlib import Path
 from common import PROGRAMS, Case
 from real_case import wait_for
 
-PAGE = (Path(__file__).parents[2] / "docs/how-to/fuzz-in-ci.md").read_text()
+PAGE = (Path(__file__).parents[2] / "docs/how-to/ci.md").read_text()
 
 
 def shard(number, scenario, *options):

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""`collect` mounts, and the recipes of docs/reference/line-coverage.md."""
+"""`collect` mounts, and the recipes of docs/reference/coverage.md."""
 
 import os
 import re
@@ -11,7 +11,7 @@ from real_case import ROOT, RealCase
 from test_virtual_time import SERVER, VirtualCase
 
 MOUNT = {"mounts": {"/saved": {"collect": True}}}
-GUIDE = (ROOT / "docs/reference/line-coverage.md").read_text()
+GUIDE = (ROOT / "docs/reference/coverage.md").read_text()
 
 
 class Collect(VirtualCase):

@@ -149,7 +149,7 @@ def test_all_nodes_vote_unless_a_line_says_otherwise(project, rule, story):
 def test_each_rule_has_a_story_and_is_documented():
     code = (SUITE / "raft/rules.lua").read_text()
     sources = dict(re.findall(r'^rule\("(\w+)".*?(?:-- (.+))?$', code, re.M))
-    page = (ROOT / "docs/reference/raft-rules.md").read_text()
+    page = (ROOT / "docs/reference/consensus.md").read_text()
     assert set(sources) == {rule for rule, _, _ in BROKEN}
     assert sources == dict(re.findall(r"^\| `raft_(\w+)` .*\| (.+) \|$", page, re.M))
 

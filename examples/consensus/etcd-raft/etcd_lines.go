@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// The `raft` lines of docs/reference/raft-rules.md. A Ready has nearly all that they need.
+// The `raft` lines of docs/reference/consensus.md. A Ready has nearly all that they need.
 package main
 
 import (

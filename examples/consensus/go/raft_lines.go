@@ -9,7 +9,7 @@ import (
 	"sync"
 )
 
-// Lines collects `raft` lines. See docs/reference/raft-rules.md.
+// Lines collects `raft` lines. See docs/reference/consensus.md.
 type Lines struct {
 	text  []byte
 	last  map[string]string // by key, for Changed

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-// The `raft` lines of docs/reference/raft-rules.md, from wrappers around the stores and the transport.
+// The `raft` lines of docs/reference/consensus.md, from wrappers around the stores and the transport.
 package main
 
 import (

@@ -70,7 +70,7 @@ local function finish()
   local all_report = true
   for _, n in pairs(cluster.nodes) do all_report = all_report and n.reports end
   remark("Raft's own rules are not checked for nodes that print no `raft start`; see " ..
-    "`muster docs raft-rules`", all_report)
+    "`muster docs consensus`", all_report)
   if not cluster.printed.start then return true end
   verdicts.note_unchecked()
   if not (voters.fixed or cluster.knows_voters) then

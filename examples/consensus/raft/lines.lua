@@ -57,7 +57,7 @@ end
 return function(text)
   local next_word = text:sub(#"raft " + 1):gmatch("%S+")
   local line = {kind = next_word() or ""}
-  if not fields[line.kind] then return nil, "`muster docs raft-rules` lists no such line" end
+  if not fields[line.kind] then return nil, "`muster docs consensus` lists no such line" end
   for i, field in ipairs(fields[line.kind]) do
     local word = next_word()
     if not word and field.is_optional then break end

@@ -11,7 +11,7 @@ local function read_known_breaks(text)
   end
   for name in text:gmatch("[^%s,]+") do
     known[name] = valid[name] or
-      error(("`known_breaks` has '%s', which `muster docs raft-rules` does not list"):format(name), 3)
+      error(("`known_breaks` has '%s', which `muster docs consensus` does not list"):format(name), 3)
   end
   return known
 end

@@ -1,5 +1,5 @@
 -- SPDX-License-Identifier: Apache-2.0
--- Declares Raft's rules as properties. See `muster docs raft-rules`.
+-- Declares Raft's rules as properties. See `muster docs consensus`.
 local rules = {}  -- both a list, and by name without the prefix
 
 -- needs: the kinds of lines without which it is not checked. shows: further kinds that a failure

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* From the recordings of an incident to a scenario that reproduces it
- * (docs/musterd/incident-replay.md).
+ * (docs/musterd/simulated-members.md).
  *
  *   read_recording.c, align_clocks.c   the evidence: what each member saw, on one time axis
  *   find_*.c                           the findings: faults with their reasons, and the elections

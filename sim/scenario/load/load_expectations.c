@@ -59,7 +59,7 @@ const struct muster_field muster_expect_fields[] = {
           .example = "{lease: leading}"),
     FIELD("counter", TEXT,
           "how often something happens: `elections`, `store_commands`, one of your "
-          "own (see `muster docs comparing-settings`)"),
+          "own (see `muster docs lua-models`)"),
     FIELD("leaderless", MAPPING, "limits on time without a leader",
           .fields = muster_leaderless_fields, .example = "{longest: 21s}"),
     FIELD("recovery", MAPPING, "limits on recovery time", .fields = muster_recovery_fields,

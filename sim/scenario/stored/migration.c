@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* See migration.h. docs/musterd/upgrading.md lists all of this. */
+/* See migration.h. docs/musterd/deployment.md lists all of this. */
 #include "sim/scenario/stored/migration.h"
 
 #include "config/node/old_keys.h"

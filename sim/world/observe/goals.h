@@ -3,7 +3,7 @@
  * its text, and does not affect the verdict or hash of a run.
  *
  * A message for the user can be such a goal, too: it holds unless some run of the command refutes
- * it. Choose its level by docs/reference/exit-codes.md. A note is never evidence of a defect, and a
+ * it. Choose its level by docs/troubleshooting.md. A note is never evidence of a defect, and a
  * guess is no message at all. */
 #ifndef MUSTER_SIM_WORLD_OBSERVE_GOALS_H
 #define MUSTER_SIM_WORLD_OBSERVE_GOALS_H

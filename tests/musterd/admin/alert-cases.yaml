@@ -13,7 +13,7 @@ tests:
           - exp_labels: {job: muster, severity: critical}
             exp_annotations:
               summary: No member of muster leads
-              runbook_url: docs/monitoring.md#musternoleader
+              runbook_url: docs/musterd/musterctl.md#musternoleader
   - interval: 1m
     input_series:
       - {series: 'muster_leader{job="muster", instance="n1"}', values: 1x40}
@@ -26,7 +26,7 @@ tests:
           - exp_labels: {job: muster, severity: critical}
             exp_annotations:
               summary: Several members of muster lead
-              runbook_url: docs/monitoring.md#mustertwoleaders
+              runbook_url: docs/musterd/musterctl.md#mustertwoleaders
   - interval: 1m
     input_series:
       - series: 'up{job="muster", instance="n1"}'
@@ -39,7 +39,7 @@ tests:
           - exp_labels: {job: muster, instance: n1, severity: warning}
             exp_annotations:
               summary: n1 cannot be scraped
-              runbook_url: docs/monitoring.md#mustermemberdown
+              runbook_url: docs/musterd/musterctl.md#mustermemberdown
   - interval: 1m
     input_series:
       - series: 'muster_voters_live{job="muster", instance="n1"}'
@@ -54,7 +54,7 @@ tests:
           - exp_labels: {job: muster, severity: warning}
             exp_annotations:
               summary: muster has lost voters, and one more loss leaves no majority
-              runbook_url: docs/monitoring.md#musternovotertospare
+              runbook_url: docs/musterd/musterctl.md#musternovotertospare
   - interval: 1m
     input_series:
       - series: 'muster_voters_spare{job="muster", instance="n1"}'
@@ -69,7 +69,7 @@ tests:
           - exp_labels: {job: muster, severity: warning}
             exp_annotations:
               summary: muster has lost voters, and one more loss leaves no majority
-              runbook_url: docs/monitoring.md#musternovotertospare
+              runbook_url: docs/musterd/musterctl.md#musternovotertospare
   - interval: 1m
     input_series:
       - series: 'muster_ready{job="muster", instance="n1"}'
@@ -82,7 +82,7 @@ tests:
           - exp_labels: {job: muster, instance: n1, severity: warning}
             exp_annotations:
               summary: n1 is not ready
-              runbook_url: docs/monitoring.md#mustermembernotready
+              runbook_url: docs/musterd/musterctl.md#mustermembernotready
   - interval: 1m
     input_series:
       - series: 'muster_store_up{job="muster", instance="n1"}'
@@ -95,7 +95,7 @@ tests:
           - exp_labels: {job: muster, instance: n1, severity: critical}
             exp_annotations:
               summary: n1 cannot reach Redis
-              runbook_url: docs/monitoring.md#musterredislost
+              runbook_url: docs/musterd/musterctl.md#musterredislost
   - interval: 1m
     input_series:
       - series: 'muster_leader_changes_total{job="muster", instance="n1"}'
@@ -108,7 +108,7 @@ tests:
           - exp_labels: {job: muster, severity: warning}
             exp_annotations:
               summary: The leader of muster keeps changing
-              runbook_url: docs/monitoring.md#musterleaderchangesoften
+              runbook_url: docs/musterd/musterctl.md#musterleaderchangesoften
   - interval: 1m
     input_series:
       - series: 'muster_renewal_delay_seconds_count{job="muster", instance="n1"}'
@@ -123,7 +123,7 @@ tests:
           - exp_labels: {job: muster, instance: n1, severity: warning}
             exp_annotations:
               summary: n1 renews its lease late
-              runbook_url: docs/monitoring.md#musterrenewalslate
+              runbook_url: docs/musterd/musterctl.md#musterrenewalslate
   - interval: 1m
     input_series:
       - series: 'muster_program_running{job="muster", instance="n1"}'
@@ -136,7 +136,7 @@ tests:
           - exp_labels: {job: muster, severity: critical}
             exp_annotations:
               summary: The program of muster is not running
-              runbook_url: docs/monitoring.md#musterprogramnotrunning
+              runbook_url: docs/musterd/musterctl.md#musterprogramnotrunning
   - interval: 1m
     input_series:
       - series: 'muster_events_total{job="muster", instance="n1", event="program_failed"}'
@@ -149,7 +149,7 @@ tests:
           - exp_labels: {job: muster, severity: warning}
             exp_annotations:
               summary: The program of muster keeps exiting
-              runbook_url: docs/monitoring.md#musterprogramfailing
+              runbook_url: docs/musterd/musterctl.md#musterprogramfailing
   - interval: 1m
     input_series:
       - series: 'muster_events_total{job="muster", instance="n1", event="policy_fault"}'
@@ -162,7 +162,7 @@ tests:
           - exp_labels: {job: muster, severity: critical}
             exp_annotations:
               summary: The recovery policy of muster makes invalid decisions
-              runbook_url: docs/monitoring.md#musterpolicyfaulty
+              runbook_url: docs/musterd/musterctl.md#musterpolicyfaulty
   - interval: 1m
     input_series:
       - series: 'muster_disk_failures_total{job="muster", instance="n1"}'
@@ -175,7 +175,7 @@ tests:
           - exp_labels: {job: muster, instance: n1, severity: warning}
             exp_annotations:
               summary: The disk of n1 is failing
-              runbook_url: docs/monitoring.md#musterdiskfailing
+              runbook_url: docs/musterd/musterctl.md#musterdiskfailing
   - interval: 1m
     input_series:
       - series: 'muster_action_results_total{job="muster", instance="n1", result="timed_out"}'
@@ -188,7 +188,7 @@ tests:
           - exp_labels: {job: muster, severity: warning}
             exp_annotations:
               summary: Recovery actions of muster fail
-              runbook_url: docs/monitoring.md#musteractionsfailing
+              runbook_url: docs/musterd/musterctl.md#musteractionsfailing
   - interval: 1m
     input_series:
       - series: 'muster_storm{job="muster", instance="n1"}'
@@ -201,7 +201,7 @@ tests:
           - exp_labels: {job: muster, severity: critical}
             exp_annotations:
               summary: A storm blocks the recovery of muster
-              runbook_url: docs/monitoring.md#musterstorm
+              runbook_url: docs/musterd/musterctl.md#musterstorm
   - interval: 1m
     input_series:
       - series: 'muster_paused{job="muster", instance="n1"}'
@@ -216,7 +216,7 @@ tests:
           - exp_labels: {job: muster, severity: warning}
             exp_annotations:
               summary: Recovery of muster has been paused or in dry run for hours
-              runbook_url: docs/monitoring.md#musterrecoveryoff
+              runbook_url: docs/musterd/musterctl.md#musterrecoveryoff
   - interval: 1m
     input_series:
       - series: 'muster_events_total{job="muster", instance="n1", event="work_alert"}'
@@ -229,7 +229,7 @@ tests:
           - exp_labels: {job: muster, instance: n1, severity: warning, event: "work_alert"}
             exp_annotations:
               summary: n1 has a work item with an unknown outcome
-              runbook_url: docs/monitoring.md#musterworkunknown
+              runbook_url: docs/musterd/musterctl.md#musterworkunknown
   - interval: 1m
     input_series:
       - series: 'muster_api_requests_total{job="muster", instance="n1", code="401"}'
@@ -242,7 +242,7 @@ tests:
           - exp_labels: {job: muster, instance: n1, severity: warning, code: "401"}
             exp_annotations:
               summary: n1 is receiving unauthenticated requests
-              runbook_url: docs/monitoring.md#musterwrongtokens
+              runbook_url: docs/musterd/musterctl.md#musterwrongtokens
   - interval: 1m
     input_series:
       - {series: 'muster_health_score{job="muster", instance="n1"}', values: 1x9 0.3x30}
@@ -256,7 +256,7 @@ tests:
           - exp_labels: {job: muster, instance: n1, severity: warning}
             exp_annotations:
               summary: n1 is unhealthy
-              runbook_url: docs/monitoring.md#musterunhealthy
+              runbook_url: docs/musterd/musterctl.md#musterunhealthy
   - interval: 1m
     input_series:  # n2 is restarted halfway, and counts from 0 again
       - series: 'muster_policy_unfinished_seconds{job="muster", instance="n1", member="n3"}'
@@ -271,4 +271,4 @@ tests:
           - exp_labels: {job: muster, member: n3, severity: warning}
             exp_annotations:
               summary: The recovery policy of muster does not finish its work
-              runbook_url: docs/monitoring.md#musterpolicystuck
+              runbook_url: docs/musterd/musterctl.md#musterpolicystuck

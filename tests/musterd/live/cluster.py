@@ -63,7 +63,7 @@ def free_port():
 
 def documented_acl(cluster, *features):
     """The words of the ACL rule in the manual, with its additions for these features."""
-    path = os.path.join(os.path.dirname(__file__), '../../../docs/musterd/redis.md')
+    path = os.path.join(os.path.dirname(__file__), '../../../docs/musterd/configuration.md')
     with open(path, encoding='utf-8') as file:
         text = file.read().partition('## ACL')[2]
     patterns = ['ACL SETUSER muster (.*)', *(rf'\| `?{name}.* \| `(.*)`' for name in features)]

@@ -5,7 +5,7 @@ Options: [--count N]
 
 The daemons use the documented ACL rule and know only the node that fails first. After each of N
 failovers (kill, CLUSTER FAILOVER and SIGSTOP in turn) and N slot migrations, a member must lead
-within the bound of docs/musterd/redis.md. The recordings must never show two leaders.
+within the bound of docs/musterd/configuration.md. The recordings must never show two leaders.
 """
 import signal
 import time

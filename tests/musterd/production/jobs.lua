@@ -1,5 +1,5 @@
 -- SPDX-License-Identifier: Apache-2.0
--- What docs/musterd/cron.md promises for the calls of callers.inc.yaml. Times are in milliseconds.
+-- What docs/musterd/singleton-services.md promises for the calls of callers.inc.yaml. Times are in milliseconds.
 local faults = require "faults"
 
 local DATA_LOSS = {"store: flushall", "store: failover", "store: demote", "store: restore",

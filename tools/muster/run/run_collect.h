@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* `muster run --collect DIR`; see docs/reference/line-coverage.md. */
+/* `muster run --collect DIR`; see docs/reference/coverage.md. */
 #ifndef MUSTER_TOOLS_MUSTER_RUN_RUN_COLLECT_H
 #define MUSTER_TOOLS_MUSTER_RUN_RUN_COLLECT_H
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-//! The `raft` lines of docs/reference/raft-rules.md. Their indexes begin at 1, and OpenRaft's at 0.
+//! The `raft` lines of docs/reference/consensus.md. Their indexes begin at 1, and OpenRaft's at 0.
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::sync::Mutex;

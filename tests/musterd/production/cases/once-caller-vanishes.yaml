@@ -1,4 +1,4 @@
-# A limitation: see docs/musterd/cron.md.
+# A limitation: see docs/musterd/singleton-services.md.
 version: 2
 description: a claim is granted to a remote caller whose host has lost power
 include: [../members.inc.yaml, ../callers.inc.yaml]

@@ -1,4 +1,4 @@
-# A limitation: see docs/musterd/cron.md.
+# A limitation: see docs/musterd/singleton-services.md.
 version: 2
 description: a caller whose grant is lost says that the job may have run nowhere
 include: [../members.inc.yaml, ../callers.inc.yaml]
