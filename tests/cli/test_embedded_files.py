@@ -76,7 +76,7 @@ class Embedded(Case):
 
     def test_quoted_words_find_the_same_pages_and_their_phrase_first(self):
         self.assertCountEqual(self.found("fsync directory"), self.found("fsync", "directory"))
-        self.assertEqual(self.found("the history noticed")[0], "final-checks")
+        self.assertEqual(self.found("erased all disks")[0], "final-checks")
         self.assertIn("empty", self.muster("docs", " ", code=64))
 
     def test_excerpts_are_short_and_valid_text(self):

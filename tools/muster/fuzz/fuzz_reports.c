@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Writes the results of a campaign as JSON, JUnit XML and HTML. For the last two, it becomes
- * a suite: a scenario with one run for each finding, and for each fuzzed scenario without any. */
+ * a suite: a scenario with one run for each finding, and for each fuzzed scenario without any.
+ *
+ * In the JSON, `stopped` counts the inputs that flooded themselves, `postponed` those that were
+ * stopped for their cost, and `repeated` those that ran a second time from scratch. `problem` is
+ * the message of a failure without a finding. A rate has `same_setup` in place of `percent` if its
+ * runs continued from one start-up. */
 #include "tools/muster/fuzz/fuzz_command.h"
 
 #include "sim/runner/budget.h"
