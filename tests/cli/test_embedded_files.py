@@ -52,7 +52,9 @@ class Embedded(Case):
         names = [line.split()[0] for line in self.muster("docs").splitlines()]
         self.assertIn("CHANGELOG", names)
         self.assertCountEqual(names, set(names))
-        self.assertLessEqual({page.stem for page in ROOT.glob("docs/**/*.md")}, set(names))
+        pages = {page.stem for page in ROOT.glob("docs/**/*.md")}
+        for_contributors = {"architecture"} | {page.stem for page in ROOT.glob("docs/internals/*")}
+        self.assertEqual(pages - set(names), for_contributors)
 
     def test_page_is_found_by_name_path_or_link(self):
         for name in ("tutorial", "docs/guide/tutorial.md", "../tutorial.md#next-steps"):
