@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* See blame.h. */
+/* See blame.h.
+ *
+ * The result only explains a failure, and never changes its verdict. */
 #include "reports/story/blame.h"
 
 #include "reports/story/suspect_files.h"

@@ -1,6 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* `muster fuzz` creates inputs, runs them, keeps those that reach something new, and reports
- * failures. */
+ * failures.
+ *
+ * The scenario first runs without added faults, as the baseline (sim/fuzz/baseline.h). Each input
+ * then comes from one pattern (sim/fuzz/schedule.h). One that passes and reaches new coverage
+ * (sim/coverage) joins the corpus.
+ *
+ * One that fails is saved at once (fuzz_suspects.c). It is not judged if sim/judge/input_rules.h
+ * excuses it, and only counted if its symptom is known. Otherwise it runs again from scratch and
+ * becomes a finding, of `determinism` if the two runs differ. The shrinker's tries take shortcuts
+ * (sim/shortcuts.h), so a last run from scratch confirms the saved file. If that run passes,
+ * shrinking starts again without them. */
 #include "sim/campaign/fuzz.h"
 #include "sim/fuzz/plan/plan_inside.h"
 #include "sim/judge/all_runs/merge_mistakes.h"

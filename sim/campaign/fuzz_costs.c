@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Keeps repeats and costly inputs of real programs from using up a short campaign. */
+/* Keeps repeats and costly inputs of real programs from using up a short campaign.
+ *
+ * Costs are counted, but their thresholds follow from the budget and from the CPU time of the first
+ * run. So only a campaign without a time limit has the same inputs on every machine. */
 #include "sim/campaign/fuzz.h"
 
 #include "sim/runner/budget.h"

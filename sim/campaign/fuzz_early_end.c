@@ -2,7 +2,10 @@
 /* Decides which runs of real programs may end before their duration, and when.
  *
  * From that time on, the run waits for recovery and makes its final checks. The input itself keeps
- * its duration, so findings and the corpus are not affected. */
+ * its duration, so findings and the corpus are not affected.
+ *
+ * A check that fails in such a run may only need more time, so the input then runs again at its
+ * full length. */
 #include "sim/campaign/fuzz.h"
 
 #include "sim/hosts.h"

@@ -3,7 +3,15 @@
  *
  * Such an input begins with the seed of an earlier one, and `luck` gives it its own seed when
  * start-up is over, or at its first fault. So it is an ordinary scenario, whether or not a snapshot
- * is used. */
+ * is used.
+ *
+ * The snapshot is taken once the baseline stops showing new kinds of events, or at `fuzz.from` or
+ * the end of the preparation if that is later. So a program that starts silently needs that key or
+ * a `ready` probe. Repeats and the last run of a finding begin from scratch, which also tests the
+ * snapshot.
+ *
+ * MUSTER_SNAPSHOTS=off saves the memory and disk space of snapshots, and changes no result.
+ * MUSTER_SNAPSHOTS=check compares every run from a snapshot with one from scratch. */
 #include "sim/campaign/fuzz.h"
 #include "sim/os/host_capacity.h"
 #include "sim/runner/budget.h"

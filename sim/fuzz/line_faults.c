@@ -1,5 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* See line_faults.h. */
+/* See line_faults.h.
+ *
+ * A line is rare if the baseline does not reach it. From its first fault on, each run has a
+ * one-time breakpoint at each rare line that has a call or a memory access. Only the patterns
+ * `delays`, `second_fault` and `follow_up` stall threads there, because such stalls would upset the
+ * elections that other patterns arrange. */
 #include "sim/fuzz/line_faults.h"
 
 #include "sim/fuzz/aimed_faults.h"

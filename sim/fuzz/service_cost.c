@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Bounds the share of a campaign that bursts and long outages take: see services.h. */
+/* Bounds the share of a campaign that bursts and long outages take: see services.h.
+ *
+ * Such an input costs between two and over ten plain runs, mostly in the programs' own retries. */
 #include "sim/fuzz/services.h"
 
 /* Work is counted in waits, which take about 0.4 ms of CPU time each. Executing a client such as

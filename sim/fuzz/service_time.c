@@ -5,6 +5,8 @@
 #include "sim/history/workload.h"
 #include "sim/scenario/fuzz_faults.h"
 
+/* An outage is cheap only while the programs mostly sleep, so a stretch has a budget of waits. A
+ * run that far exceeds it is stopped, and later stretches are shorter. */
 #define WAITS_BUDGET UINT64_C(30000) /* for a stretch; a few CPU seconds */
 #define SAMPLE_WAITS (WAITS_BUDGET / 16)  /* give the rate in a stretch */
 #define STRETCH_MIN  (60 * MUSTER_SECOND) /* a shorter one is not worth that */

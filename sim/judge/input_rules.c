@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* See input_rules.h. */
+/* See input_rules.h.
+ *
+ * A long input is excused only if trace/reasons.h allows that for its failure, and the same long
+ * run without faults fails alike. sim/campaign/fuzz_unjudged.c compares the two. */
 #include "sim/judge/input_rules.h"
 
 #include "sim/shortcuts.h"

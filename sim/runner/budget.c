@@ -1,5 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* See budget.h. */
+/* See budget.h.
+ *
+ * Each kind of work has its own rule for the limit:
+ *
+ *   the scenario's own seeds, and the trials of its checks   tools/muster/fuzz/fuzz_written.c
+ *   repeats for determinism, and costly inputs               sim/campaign/fuzz_costs.c
+ *   runs that are in progress at the limit                   sim/campaign/fuzz_window.c
+ *   shrinking                                                sim/campaign/fuzz_shrink.c
+ *
+ * The first seed, the baseline, the first new input, a run of a model, a finding's confirmation and
+ * trace, and the reports are never cut short. A note says if they have exceeded the limit. */
 #include "sim/runner/budget.h"
 
 #include <inttypes.h>

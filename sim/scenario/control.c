@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* See sim/control.h. */
+/* See sim/control.h.
+ *
+ * A control run that cannot finish proves nothing. It excuses no failure, and justifies no step of
+ * the shrinker. */
 #include "sim/control.h"
 
 #include "sim/history/workload.h"

@@ -2,7 +2,11 @@
 /* Decides which changes to a timeline only take adversity away.
  *
  * The shrinker sees only the buggy program. A check that is moved, or a fault that no longer ends,
- * often fails with the same message as the bug, so no run can tell that such a step was wrong. */
+ * often fails with the same message as the bug, so no run can tell that such a step was wrong.
+ *
+ * So a fault is removed together with the entry that heals it, and that entry neither goes nor
+ * moves while the fault remains. The user's commands stay, and so does the timeline that the user
+ * gave to `muster fuzz`. Real programs keep all their nodes. */
 #include "sim/shrink/search_inside.h"
 
 #include "sim/scenario/stored/finding_key.h"

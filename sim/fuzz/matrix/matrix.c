@@ -1,5 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Turns the cells of a matrix into inputs, and judges them: see matrix.h. */
+/* Turns the cells of a matrix into inputs, and judges them: see matrix.h.
+ *
+ * A cell begins in the tier that its column gives it (patterns.c), unless its call changes
+ * something. Most bugs of a service are at such calls, so their cells in a column that `opens`
+ * belong to the first pass. The outage of a dependency comes early too, because a client that gives
+ * up is a common bug. A dependency is a server that one of the programs uses, and that the workload
+ * does not address.
+ *
+ * The tier MUSTER_RARE has rare calls and file operations, first calls, a driver's own calls, and
+ * calls that only follow a fault. A cell moves to a later tier if its fault has had no effect, if
+ * it has shared a run that failed, or if a similar cell has failed. */
 #include "sim/fuzz/matrix/columns.h"
 #include "sim/fuzz/patterns.h"
 #include "sim/fuzz/services.h"

@@ -15,8 +15,8 @@ enum move {
     /* Gray failures: */
     HANG,   /* the disk hangs, but the node still answers */
     STARVE, /* the node falls behind, and has to catch up over a thin link */
-    BRIDGE,
-    RING,
+    BRIDGE, /* two halves reach each other only through one node */
+    RING,   /* each node reaches a different majority */
     OTHER,
 };
 static const uint8_t fault_of[OTHER] = {

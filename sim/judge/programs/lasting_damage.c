@@ -7,7 +7,10 @@
  *   1. A control run shows what recurs, and whether the sign needs a fault. In a campaign, the
  *      baseline stands in for it until a sign has lasted.
  *   2. The same run is repeated, and goes on until each sign has cleared or has outlasted its wait.
- *   3. A control run of that length shows whether time alone brings the sign about. */
+ *   3. A control run of that length shows whether time alone brings the sign about.
+ *
+ * A campaign remembers nothing about signs that have cleared, because the same sign may be
+ * permanent after another fault. */
 #include "sim/control.h"
 #include "sim/judge/allowed.h"
 #include "sim/judge/programs/damage_signs.h"

@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The rule for the survey of recovery/request_wait.h. Requests may also fail by design, as when
- * stock runs out, so damage violates `recovery` only if a run without the faults has none. */
+ * stock runs out, so damage violates `recovery` only if a run without the faults has none.
+ *
+ * If the control run has failures too, the success rates are compared (the gaps in thresholds.h).
+ * At a rate limit they are compared under a light load, which misses a limit that has merely become
+ * lower. */
 #include "sim/control.h"
 #include "sim/judge/allowed.h"
 #include "sim/judge/hidden_failures.h"

@@ -1,5 +1,5 @@
 # Three production daemons from PATH, restarted as systemd would. A scenario supplies
-# /etc/muster/musterd.yaml, which includes base.yaml. See docs/internals/test-strategy.md.
+# /etc/muster/musterd.yaml, which includes base.yaml. See tests/README.md.
 seeds: 2  # muster runs seed 1 twice, to check determinism
 duration: ${duration:48s}
 cluster:

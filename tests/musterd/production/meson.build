@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# The production daemon in virtual time: docs/internals/test-strategy.md.
+# The production daemon in virtual time: see tests/README.md.
 production_tests = {
   'production': ['slow', []],
   'production-sample': ['subset', ['one-address', 'several-addresses', 'dns-failover', 'sentinel',

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The modules of tools/mutate. docs/internals/test-strategy.md says what it does.
+"""The modules of tools/mutate. tests/mutate/README.md says what it does.
 
 catalogue     every change of core/, from c_changes and lua_changes, which read a syntax_tree
 selection     which of them are tried: a sample, or what a commit touched (touched_lines)

@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define CLUSTERS 4000 /* as docs/internals/test-strategy.md states it */
+#define CLUSTERS 4000 /* a campaign generates so many in about 40,000 inputs */
 #define OPTIONS  (MUSTERD_KEYS_MAX * MUSTERD_VALUES_MAX)
 
 static struct musterd_options options;
