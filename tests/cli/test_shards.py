@@ -3,7 +3,6 @@
 
 import json
 import os
-import re
 import shlex
 import signal
 import subprocess
@@ -12,7 +11,7 @@ from pathlib import Path
 from common import PROGRAMS, Case
 from real_case import wait_for
 
-PAGE = (Path(__file__).parents[2] / "docs/how-to/ci.md").read_text()
+RECIPES = Path(__file__).parents[2] / "examples/shards"
 
 
 def shard(number, scenario, *options):
@@ -116,7 +115,7 @@ class Shards(Case):
         self.merge("calm", 65)
 
     def test_the_slurm_script_reports_what_an_earlier_attempt_found(self):
-        script = re.search(r"^#SBATCH.*?(?=\n```)", PAGE, re.M | re.S)[0]
+        script = (RECIPES / "shard.sh").read_text()
         script = script.replace("exec muster", shlex.quote(PROGRAMS["trouble"]))
         script = script.replace("--nodes 3", "speak.yaml").replace("--time 8h", '"$@"')
         for runs in "1", "0":
@@ -125,7 +124,8 @@ class Shards(Case):
             self.assertEqual(done.returncode, 1)
 
     def test_kubernetes_retries_an_eviction_whatever_its_exit_code(self):
-        self.assertRegex(PAGE, r"rules:\s+- action: Ignore.*\s+onPodConditions: .*DisruptionTarget")
+        self.assertRegex((RECIPES / "kubernetes-job.yaml").read_text(),
+                         r"rules:\s+- action: Ignore.*\s+onPodConditions: .*DisruptionTarget")
 
     def test_a_shard_that_is_bound_to_one_cpu_has_one_worker(self):
         words = ["taskset", "-c", str(min(os.sched_getaffinity(0))), PROGRAMS["trouble"], "fuzz",

@@ -17,7 +17,8 @@ from python_member import install_module
 from transcripts import differences, steps_of
 
 PAGES = {page.stem: page for page in [ROOT / 'README.md', *ROOT.glob('docs/*/*.md'),
-                                      ROOT / 'docs/troubleshooting.md']}
+                                      ROOT / 'docs/troubleshooting.md',
+                                      ROOT / 'docs/will-it-work.md']}
 CI, SLOW = pytest.mark.ci, pytest.mark.slow
 NATIVE, DAEMON = pytest.mark.needs('muster-native'), pytest.mark.needs('musterd')
 PLAIN = pytest.mark.uninstrumented('b_sanitize', 'b_coverage')
@@ -87,10 +88,10 @@ def container_engine(home):
     docker.chmod(0o755)
 
 
-def row(name, *marks, setup=None, programs=(), exact=False):
+def row(name, *marks, setup=None, programs=(), exact=False, start=''):
     skips = [pytest.mark.skipif(not shutil.which(program), reason=f'needs {program}')
              for program in programs]
-    return pytest.param(name, setup, exact, id=name, marks=[*marks, *skips])
+    return pytest.param(name, setup, exact, start, id=name, marks=[*marks, *skips])
 
 
 ROWS = [
@@ -106,32 +107,24 @@ ROWS = [
     row('check-your-rules', CI, NATIVE, programs=['curl']),
     row('inject-faults', CI, NATIVE, programs=['curl']),
     row('fix-and-keep', SLOW, NATIVE, programs=['curl']),
-    row('comparing-settings', setup=checkout, exact=True),
-    row('model-checking', CI, setup=checkout, exact=True),
     row('lua-models', CI, exact=True),
     row('find-races', SLOW, NATIVE),
     row('test-containers', SLOW, NATIVE, setup=container_engine, programs=['curl']),
-    row('upgrade-a-server', CI, NATIVE, setup=redis_server, programs=['redis-check-rdb']),
     row('troubleshooting', CI, NATIVE, programs=['curl']),
-    row('test-an-s3-client', SLOW, NATIVE, setup=minio, programs=['curl']),
-    row('use-a-mac', CI, NATIVE),
-    row('aim-a-fault', CI, NATIVE, programs=['curl']),
-    row('crash-recovery', CI, NATIVE),
-    row('report-a-bug-upstream', CI, NATIVE),
-    row('fail-dns', CI, NATIVE, setup=redis_server, programs=['redis-check-rdb']),
-    row('fail-redis', pytest.mark.needs('muster-serve'), programs=['redis-cli']),
-    row('check-consistency', CI),
+    row('will-it-work', CI, NATIVE),
+    row('aim-a-fault', CI, NATIVE, pytest.mark.needs('muster-serve'), setup=redis_server,
+        programs=['curl', 'redis-check-rdb', 'redis-cli']),
+    row('crash-recovery', CI, NATIVE, setup=checkout),
+    # tests/supervisor/test_inspection.py runs the sections before it, in each language.
+    row('debuggers', CI, NATIVE, start='## Report a bug upstream'),
     row('test-a-raft-library', SLOW, NATIVE, setup=go, programs=['go']),
-    row('test-a-clustered-server', SLOW, NATIVE, PLAIN, programs=['etcd']),
-    row('test-a-web-application', SLOW, NATIVE, programs=['curl']),
+    row('test-a-clustered-server', SLOW, NATIVE, PLAIN, setup=redis_server,
+        programs=['etcd', 'redis-check-rdb']),
+    row('test-a-web-application', SLOW, NATIVE, setup=minio, programs=['curl']),
     row('test-a-deployment', CI, NATIVE, DAEMON, PLAIN),
-    row('run-maelstrom-nodes', CI, NATIVE),
     row('measure-coverage', SLOW, NATIVE),
-    row('cover-your-config', CI),
-    row('ci'),
-    row('fuzz-in-ci', CI),
+    row('ci', CI),
     row('c-libraries', SLOW, PLAIN, pytest.mark.needs('libraft'), setup=libraries),
-    row('c-state-machines', CI, PLAIN, setup=libraries),
 ]
 
 
@@ -140,11 +133,12 @@ def follow(text, home, path, exact=False):
         pytest.fail('\n'.join(found), pytrace=False)
 
 
-@pytest.mark.parametrize('name, setup, exact', ROWS)
-def test_page(name, setup, exact, home):
+@pytest.mark.parametrize('name, setup, exact, start', ROWS)
+def test_page(name, setup, exact, start, home):
     if setup:
         setup(home)
-    follow(PAGES[name].read_text(), home, f'{BUILD}/tools:{home.parent}/bin:{os.defpath}', exact)
+    text = PAGES[name].read_text()
+    follow(text[text.index(start):], home, f'{BUILD}/tools:{home.parent}/bin:{os.defpath}', exact)
 
 
 @CI
@@ -164,8 +158,7 @@ def test_readme(home):
 
 def test_every_task_has_a_transcript_that_is_run():
     tasks = {name for name, page in PAGES.items() if page.parent.name in ('guide', 'how-to')}
-    # tests/supervisor/test_inspection.py runs that page, with a program in each language.
-    assert tasks - {each.id for each in ROWS} == {'debuggers'}
+    assert tasks <= {each.id for each in ROWS}
     assert all(steps_of(PAGES[name].read_text()) for name in tasks)
 
 

@@ -80,7 +80,7 @@ def check_pages(texts, folder):
     for label, values in re.findall(r'\b(event|result|le|code)=~?"([^"]+)"', used):
         unknown |= {v for v in values.split('|') if f'{label}="{v}"' not in texts[0]}
     check(not unknown, f'rules and dashboard use only what is served: {unknown or ""}')
-    page = read('docs/musterd/musterctl.md')
+    page = read('docs/musterd/musterctl.md') + read('docs/musterd/astraguard-migration.md')
     missing = families ^ set(re.findall(f'`({NAME})`', page))
     missing |= {rule['alert'] for rule in rules if f'\n### {rule["alert"]}\n' not in page
                 or not rule['annotations']['runbook_url'].endswith('#' + rule['alert'].lower())
