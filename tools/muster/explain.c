@@ -85,8 +85,8 @@ static void explain_pattern(const struct muster_pattern *p)
     putchar('\n');
     if (is_column)
         print_wrapped(muster_tool_format(
-            &m, "It uses the fault `%s`. If a campaign lists it under `off`, the campaign does "
-                "not try it, and `muster fuzz -v` says how to turn it on.",
+            &m, "It uses the fault `%s`. If a campaign lists it as turned off, "
+                "`muster fuzz -v` says how to turn it on.",
             muster_fault_names[p->column.fault]));
     printf("See 'muster docs fuzzing'.\n");
     muster_memory_free(&m);

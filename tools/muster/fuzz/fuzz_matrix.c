@@ -226,15 +226,19 @@ static void print_drills(const struct muster_fuzz_command *c, uint32_t frame,
                          const struct muster_matrix *m)
 {
     const struct muster_matrix_cell *const end = m->cell + m->cell_count;
-    unsigned count = 0, passed = 0;
+    unsigned count = 0, passed = 0, waiting = 0;
     for (const struct muster_matrix_cell *cell = m->cell; cell < end; cell++) {
         const bool is_drill = muster_row_has_drills(m->row[cell->row].kind);
         count += is_drill;
         passed += is_drill && cell->state == MUSTER_CELL_PASSED;
+        waiting += is_drill && cell->state < MUSTER_CELL_OFF;
     }
     if (count > 0)
-        muster_inert_printf(stdout, "%s: drills: the rules handled %u of %u staged incidents\n",
-                            muster_fuzz_label(&c->campaign, frame), passed, count);
+        muster_inert_printf(stdout,
+                            "%s: drills: the rules handled %u of %u staged incidents; "
+                            "%u more can be staged\n",
+                            muster_fuzz_label(&c->campaign, frame), passed, count - waiting,
+                            waiting);
     for (const struct muster_matrix_cell *cell = m->cell; cell < end; cell++)
         if (muster_row_has_drills(m->row[cell->row].kind) &&
             (c->verbose || (cell->state >= MUSTER_CELL_OFF && cell->state != MUSTER_CELL_PASSED)))
