@@ -29,7 +29,8 @@ static uint64_t draw(uint64_t *state)
 static FILE *new_file(const char *text)
 {
     FILE *file = tmpfile();
-    assert_non_null(file);
+    if (!file)
+        abort();
     fputs(text, file);
     return file;
 }
