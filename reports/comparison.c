@@ -116,15 +116,15 @@ static bool is_counted(struct table *t, uint32_t number)
 static void print_number(struct table *t, uint32_t number, const struct muster_number_type *type)
 {
     char p50[32], p99[32];
+    struct muster_number_total total;
     fprintf(t->out, "  %s\n", type->label);
     for (uint32_t c = 0; c < t->count; c++) {
         fill_column(t, c, number);
         if (c == 0)
             memcpy(t->first, t->value, t->used * sizeof *t->first);
         memcpy(t->sorted, t->value, t->used * sizeof *t->sorted);
-        muster_values_sort(t->sorted, t->used);
-        muster_number_text(type, muster_percentile(t->sorted, t->used, 50), p50, sizeof p50);
-        muster_number_text(type, muster_percentile(t->sorted, t->used, 99), p99, sizeof p99);
+        muster_number_percentiles(number, t->sorted, t->used, &total);
+        muster_percentiles_text(type, &total, p50, p99);
         print_label(t->out, t->s[c].change);
         fprintf(t->out, "%8s %8s", p50, p99);
         if (c > 0)

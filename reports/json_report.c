@@ -30,6 +30,7 @@ static void put_number(json_t *p, const struct muster_number_type *type, uint64_
         return;
     }
     json_t *o = muster_json_put(p, key, json_object());
+    muster_json_put_integer(o, "runs", total->runs);
     muster_json_put_integer(o, "p50", total->p50);
     muster_json_put_integer(o, "p99", total->p99);
     muster_json_put_integer(o, "worst", total->worst);
@@ -97,6 +98,8 @@ static json_t *run_json(const struct muster_report_scenario *s, uint64_t run)
     put_hash(p, "hash", r->hash);
     muster_json_put_integer(p, "events", r->events);
     muster_json_put_integer(p, "simulated_ns", r->simulated);
+    if (muster_run_is_cut_short(s, run))
+        muster_json_put(p, "cut_short", json_true());
     if (r->expected_failure && !r->failure)
         muster_json_put(p, "expected_failure", json_true());
     if (r->failure)

@@ -4,24 +4,35 @@
 
 #include <inttypes.h>
 
-/* Whether a run ended before its time, so that its numbers are too small. */
-static uint64_t count_short_runs(const struct muster_report_scenario *s)
-{
-    uint64_t n = 0;
-    for (uint64_t i = 0; i <= s->seed_last - s->seed_first; i++)
-        n += s->runs[i].done && s->runs[i].simulated < s->duration;
-    return n;
-}
-
 static void print_row(FILE *out, const struct muster_number_type *type, bool is_rule,
                       const struct muster_number_total *total)
 {
     char p50[32], p99[32], worst[32];
-    muster_number_text(type, total->p50, p50, sizeof p50);
-    muster_number_text(type, total->p99, p99, sizeof p99);
+    muster_percentiles_text(type, total, p50, p99);
     muster_number_text(type, total->worst, worst, sizeof worst);
     fprintf(out, "  %s%-*.*s %9s %9s %9s  %" PRIu64 "\n", is_rule ? "  " : "", is_rule ? 27 : 29,
             is_rule ? 27 : 29, type->label, p50, p99, worst, total->seed);
+}
+
+/* Say which runs the percentiles leave out. */
+static void print_left_out(FILE *out, const struct muster_report_scenario *s)
+{
+    struct muster_number_total recovery;
+    uint64_t done = 0, cut = 0;
+    for (uint64_t i = 0; i <= s->seed_last - s->seed_first; i++) {
+        done += s->runs[i].done;
+        cut += muster_run_is_cut_short(s, i);
+    }
+    if (cut == done)
+        fprintf(out, "  %s ended early at a failure, and so did these numbers\n",
+                cut == 1 ? "the run" : "every run");
+    else if (cut > 0)
+        fprintf(out, "  p50 and p99 leave out %" PRIu64 " %s that ended early at a failure\n", cut,
+                cut == 1 ? "run" : "runs");
+    const uint64_t counted = cut == done ? done : done - cut;
+    if (muster_number_sum(s, MUSTER_NUMBER_RECOVERY_LONGEST, &recovery) && recovery.runs < counted)
+        fprintf(out, "  recovery times leave out %" PRIu64 " %s in which no member was unhealthy\n",
+                counted - recovery.runs, counted - recovery.runs == 1 ? "run" : "runs");
 }
 
 void muster_report_numbers(FILE *out, const struct muster_report_scenario *s)
@@ -37,8 +48,6 @@ void muster_report_numbers(FILE *out, const struct muster_report_scenario *s)
         any = true;
         print_row(out, &type, i >= MUSTER_NUMBER_RULES && i < MUSTER_NUMBER_OWN, &total);
     }
-    uint64_t cut = any ? count_short_runs(s) : 0;
-    if (cut > 0)
-        fprintf(out, "  %" PRIu64 " %s at a failure, and so did the numbers\n", cut,
-                cut == 1 ? "run ended" : "runs ended");
+    if (any)
+        print_left_out(out, s);
 }

@@ -58,9 +58,25 @@ class Numbers(Case):
         counts = [run["numbers"]["counters"]["retries"] for run in whole["runs"]]
         self.assertEqual(set(counts), {2, 3})
         self.assertEqual(whole["numbers"]["counters"]["retries"],
-                         {"p50": sorted(counts)[9], "p99": 3, "worst": 3,
+                         {"runs": 20, "p50": sorted(counts)[9], "p99": 3, "worst": 3,
                           "worst_seed": counts.index(3) + 1})
         self.assertEqual(whole["numbers"]["leaderless_longest_ns"]["p50"], 4 * 10**9)
+
+    def test_percentiles_leave_out_runs_that_a_failure_has_cut_short(self):
+        self.lead("some", "expect: [{by: 3s, counter: retries, at_most: 2}]\n")
+        said = self.run_("run", "some.yaml", "--stats", "--json", "r.json", code=2,
+                         program="muster").stdout
+        whole = json.loads(self.read("r.json"))[0]
+        cut = [run["seed"] for run in whole["runs"] if run.get("cut_short")]
+        self.assertEqual(cut, [run["seed"] for run in whole["runs"] if run["verdict"] != "passed"])
+        self.assertIn(f"p50 and p99 leave out {len(cut)} runs that ended early", said)
+        self.assertEqual(whole["numbers"]["counters"]["retries"],
+                         {"runs": 20 - len(cut), "p50": 2, "p99": 2, "worst": 3,
+                          "worst_seed": cut[0]})
+        self.lead("all", "expect: [{by: 3s, counter: retries, at_most: 1}]\n")
+        said = self.run_("run", "all.yaml", "--stats", code=2, program="muster").stdout
+        self.assertRegex(said, r"until the first leader +2.0 s +2.0 s")
+        self.assertIn("every run ended early at a failure", said)
 
     def test_the_page_says_of_each_number_what_the_program_says(self):
         page = os.path.join(os.path.dirname(__file__), "../../docs/reference/properties.md")
