@@ -10,6 +10,7 @@
 #include "reports/story/teller.h"
 #include "sim/crash_modes.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #define STORE_CRASH "crash"
@@ -145,18 +146,37 @@ static void end_lead(struct scan *f, uint32_t p, muster_time at, size_t record)
 
 static void on_elected(struct scan *f, const struct muster_record *r)
 {
+    const size_t held = f->member[r->process].lead;
+    const muster_time ends = lease_end(f, r);
+    if (held != NONE && f->t->lead[held].epoch == r->leader_elected.epoch &&
+        f->t->lead[held].ends == MUSTER_NEVER && ends == MUSTER_NEVER)
+        return; /* a leader without a lease has only repeated its claim */
     end_lead(f, r->process, r->time, NONE);
     struct leadership *x = ADD(f->t, lead, lead_count);
     *x = (struct leadership){.process = r->process,
                              .record = r->number - 1,
+                             .epoch = r->leader_elected.epoch,
                              .from = r->time,
                              .to = MUSTER_NEVER,
-                             .ends = lease_end(f, r),
+                             .ends = ends,
                              .renewed = r->time,
                              .last_renewal = r->number - 1,
                              .lost = NONE};
     x->length = x->ends != MUSTER_NEVER && x->ends > x->from ? x->ends - x->from : 0;
     f->member[r->process].lead = f->t->lead_count - 1;
+}
+
+static int compare_with_lead(const void *record, const void *lead)
+{
+    const size_t a = *(const size_t *)record, b = ((const struct leadership *)lead)->record;
+    return (a > b) - (a < b);
+}
+
+bool repeats_claim(const struct teller *t, const struct muster_record *r)
+{
+    const size_t record = r->number - 1;
+    return r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_LEADER_ELECTED && t->lead_count > 0 &&
+           !bsearch(&record, t->lead, t->lead_count, sizeof *t->lead, compare_with_lead);
 }
 
 /* Follow the last renewal of each leader before a record. */

@@ -506,6 +506,8 @@ static void tell_record(struct teller *t, const struct muster_record *r, char *r
     } else if (r->kind == MUSTER_EVENT_NOTE + MUSTER_SERVICE_FAILED &&
                muster_trace_has_programs(t->trace)) {
         append_program_failure(t, &text, r);
+    } else if (repeats_claim(t, r)) {
+        append_sentence(t, &text, r, "{p} still leads");
     } else if (own) {
         append_own_note(t, &text, r);
     } else if (r->kind == MUSTER_EVENT_RESET && r->reset.endpoint == r->process) {
@@ -583,7 +585,8 @@ void muster_story_told(const struct muster_story *s, size_t record, struct muste
     struct teller *t = s->teller;
     struct muster_memory *lasting = t->memory, passing = {0};
     ret->lane = lane_of(t, r);
-    ret->weight = is_routine(r) ? MUSTER_DETAIL : muster_story_weight(r->kind);
+    ret->weight = is_routine(r) || repeats_claim(t, r) ? MUSTER_DETAIL
+                                                       : muster_story_weight(r->kind);
     t->memory = &passing; /* parts of the sentence are not kept */
     tell_record(t, r, ret->words, sizeof ret->words);
     t->memory = lasting;

@@ -25,6 +25,7 @@ struct fault {
 struct leadership {
     uint32_t process;
     size_t record;
+    uint64_t epoch;
     muster_time from;
     muster_time to;      /* when it gave the lead up, crashed, or its lease ran out */
     muster_time ends;    /* the end of its lease; MUSTER_NEVER: it leads until it says otherwise */
@@ -146,6 +147,8 @@ struct decisions {
 };
 void decisions_begin(struct decisions *d);
 size_t decisions_next(struct decisions *d, const struct teller *t, size_t from);
+/* follow.c: whether a record only repeats that its process leads, and so begins no leadership. */
+bool repeats_claim(const struct teller *t, const struct muster_record *r);
 /* recovery_steps.c: fill the remaining steps with the first actions, or of a failure the last. */
 void add_recovery_steps(struct teller *t, bool failed);
 /* missed_decisions.c: add the steps for a failed expectation about an action, with the title and
