@@ -21,6 +21,8 @@ systemd logrotate strace gdb lcov g++ make mandoc doxygen python3-redis libfaket
 e2fsprogs musl-tools curl procps python3-pip python3-coverage gcovr default-jdk-headless \
 libguava-java libzstd-dev libacl1-dev liblzma-dev libbz2-dev patchelf"
 # shellcheck disable=SC2034
+BROWSER_PACKAGES="chromium firefox-esr mkdocs"
+# shellcheck disable=SC2034
 FUZZ_PACKAGES="clang-22 libclang-rt-22-dev"
 # shellcheck disable=SC2034
 TIDY_PACKAGES="clang-tidy-22"

@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The part of the page's address behind #: which page is open, and what is in view. A link with it
  * opens the report at the same place. */
+import { element } from './element';
 
 export type Address = Record<string, string>;
+
+let overview: Address | undefined; /* what was last in view on the page of all runs */
 
 function readAddress(): Address {
     return Object.fromEntries(new URLSearchParams(location.hash.slice(1)));
@@ -10,6 +13,13 @@ function readAddress(): Address {
 
 export function link(address: Address): string {
     return `#${new URLSearchParams(address).toString()}`;
+}
+
+/* A link to the page of all runs as it was left. unseen: where it leads until that was open. */
+export function allRunsLink(text = '‹ All runs', unseen: Address = { all: '' }): HTMLElement {
+    const back = element('a', 'back', text);
+    back.href = link(overview ? { ...overview, all: '' } : unseen);
+    return back;
 }
 
 /* Open another page. The browser's Back returns to this one. */
@@ -28,6 +38,11 @@ export class View {
     constructor(readonly signal: AbortSignal) {
         for (const leaving of ['click', 'change'])
             addEventListener(leaving, () => { this.write(); }, { signal, capture: true });
+    }
+
+    /* This is the page of all runs, to which others link. */
+    keepAsOverview(): void {
+        overview = this.address;
     }
 
     has(key: string): boolean {

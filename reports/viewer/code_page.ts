@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Coverage of the user's program: what needed a fault and what never ran, and annotated source. */
-import { link, type Address, type View } from './address';
+import { allRunsLink, link, type Address, type View } from './address';
 import { element } from './element';
 import { longList } from './long_list';
 import { unpack } from './report_data';
@@ -133,9 +133,13 @@ function listPage(files: CoveredFile[], hasRuns: boolean, view: View): HTMLEleme
             ...box.checked && { foreign: '1' } };
         view.set({ filter: '', foreign: '', ...listAddress });
         const matches = (text: string) => text.toLowerCase().includes(filter.value.toLowerCase());
-        const shown = files.filter((file) => (box.checked || !foreign.has(file))
-            && (matches(file.path) || file.functions.some(([, , name]) => matches(name))));
-        facts.replaceChildren(...summary(shown));
+        const isWanted = (file: CoveredFile) =>
+            matches(file.path) || file.functions.some(([, , name]) => matches(name));
+        const shown = files.filter((file) => (box.checked || !foreign.has(file)) && isWanted(file));
+        const hidden = files.filter(isWanted).length - shown.length;
+        facts.replaceChildren(...shown.length || !filter.value ? summary(shown)
+            : [element('p', 'why', `No file or function matches “${filter.value}”`
+                + (hidden ? ', except in dependencies and generated code.' : '.'))]);
         columns.replaceChildren(...ORDER.map((reach) => column(view, shown, reach)));
     };
     label.hidden = foreign.size === 0;
@@ -143,7 +147,7 @@ function listPage(files: CoveredFile[], hasRuns: boolean, view: View): HTMLEleme
     box.addEventListener('input', update);
     update();
     return element('div', 'code',
-        element('header', '', hasRuns ? anchor('back', {}, '‹ Results') : '',
+        element('header', '', hasRuns ? allRunsLink('‹ Results', {}) : '',
                 element('h1', '', 'Code coverage'), facts),
         element('div', 'code-tools', filter, label), columns);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Two runs side by side. Events that both have stand beside each other; the first one that only one
- * of them has is marked. */
-import { link, type View } from './address';
+ * of them has, or that comes at another time, is marked. */
+import { allRunsLink, link, type View } from './address';
 import { alignRuns, essence, EVENTS_MAX, firstDifference, type Pair } from './align_runs';
 import { Chart } from './chart';
 import { button, element, expand } from './element';
@@ -39,7 +39,7 @@ function foldedLine(lines: HTMLElement[], opened: () => void): HTMLElement {
 
 function differencesTable(left: Side, right: Side, pairs: Pair[], view: View): HTMLElement {
     const first = firstDifference(pairs);
-    const differs = pairs.map((pair) => pair.left < 0 || pair.right < 0);
+    const differs = pairs.map((pair) => pair.differs);
     const isNear = (i: number) => differs.slice(Math.max(0, i - SAME_SHOWN), i + SAME_SHOWN + 1)
         .some(Boolean);
     const body = element('tbody');
@@ -117,12 +117,18 @@ function describeDifference(left: Side, right: Side, pairs: Pair[]): string {
     const at = ({ run }: Side, i: number) => run.timeText(run.time[i], 2e9);
     const words = side.run.words(record);
     const earlier = occurrences(side, words).filter((one) => one < record).length;
-    const counterpart = occurrences(other, words).at(earlier);
+    const [own, others] = side === left ? ['left', 'right'] as const : ['right', 'left'] as const;
+    const isPaired = pairs[first].left >= 0 && pairs[first].right >= 0;
+    const counterpart = isPaired ? pairs[first][others] : occurrences(other, words).at(earlier);
+    const isTaken = pairs.some((pair) => pair[others] === counterpart && pair[own] >= 0
+        && pair[own] !== record);
     const [name, otherName] = [runName(side.run.data), runName(other.run.data)];
-    const rest = counterpart !== undefined
-        ? `in ${name}. In ${otherName}, that comes at ${at(other, counterpart)}, in another order`
-        : earlier ? `more often in ${name} than in ${otherName}`
-            : `only in ${name}, not in ${otherName}`;
+    const rest = counterpart === undefined
+        ? earlier ? `more often in ${name} than in ${otherName}`
+            : `only in ${name}, not in ${otherName}`
+        : isTaken ? `in ${name}, but not at that point in ${otherName}`
+            : `in ${name}. In ${otherName}, that comes at ${at(other, counterpart)}`
+                + (isPaired ? '' : ', in another order');
     return `They differ first at ${at(side, record)}: “${words}” happens ${rest}.`;
 }
 
@@ -134,12 +140,10 @@ export class ComparePage {
         const { signal } = view;
         const pairs = alignRuns(left.run, right.run);
         const next = nextEvents(pairs);
-        const back = element('a', 'back', '‹ All runs');
-        back.href = link({ all: '' });
         const end = Math.max(left.run.shown, right.run.shown) * 1.02;
         this.small = [new SmallRun(left, end, next.left), new SmallRun(right, end, next.right)];
         this.root.append(
-            element('header', '', back, element('h1', '', 'Two runs side by side'),
+            element('header', '', allRunsLink(), element('h1', '', 'Two runs side by side'),
                     element('p', 'why', describeDifference(left, right, pairs))),
             element('div', 'small-runs', ...this.small.map((one) => one.root)),
             differencesTable(left, right, pairs, view));

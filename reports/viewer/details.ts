@@ -7,6 +7,7 @@ import { eventRow, eventWords } from './event_row';
 import { legend } from './legend';
 import { longList } from './long_list';
 import { payloadPreview, transferFacts } from './message_details';
+import type { Span } from './report_data';
 import type { Run } from './run_index';
 import type { Moment, Scene } from './scene';
 import { settingsList } from './settings_list';
@@ -83,22 +84,29 @@ function headingAndBody(run: Run, view: View, record: number): HTMLElement[] {
         lateSection('Call stack', callStack(run, record))];
 }
 
-function describeEvent(scene: Scene, view: View, record: number): HTMLElement[] {
+function spanWords({ what, words = what, more }: Span): string {
+    return `${what === 'store_knows' ? 'leader record: ' : ''}${words}${more ? ` (${more})` : ''}`;
+}
+
+function eventHead(scene: Scene, record: number, heading: HTMLElement): HTMLElement[] {
     const { run } = scene;
     const before = run.failedAt === null ? 0 : run.failedAt - run.time[record];
     const relation = run.failedAt === null ? ''
         : before > 0 ? `, ${durationText(before)} before the failure` : ', at the failure';
+    return [button('close', () => { scene.choose(-1); }, 'Close'), heading,
+        element('p', 'faint', `${run.timeText(run.time[record], 1e6)}${relation}`),
+        ...activeFaults(run, run.time[record])];
+}
+
+function describeEvent(scene: Scene, view: View, record: number): HTMLElement[] {
+    const { run } = scene;
+    if (!run.isRecorded(record))
+        return describeUnrecorded(scene, view, record);
     const causes = run.causes(record);
     const effects = Array.from(run.effects(record))
         .sort((a, b) => run.weight[b] - run.weight[a] || a - b);
     const [heading, ...body] = headingAndBody(run, view, record);
-    const parts = [
-        button('close', () => { scene.choose(-1); }, 'Close'),
-        heading,
-        element('p', 'faint', `${run.timeText(run.time[record], 1e6)}${relation}`),
-        ...activeFaults(run, run.time[record]),
-        ...body,
-    ];
+    const parts = [...eventHead(scene, record, heading), ...body];
     const chain = [causes.length
         ? section('Because', rows(scene, view, 'causes', causes, CAUSES_SHOWN))
         : element('p', 'faint', run.data.programs ? '' : 'Nothing in this run caused it.')];
@@ -114,6 +122,21 @@ function describeEvent(scene: Scene, view: View, record: number): HTMLElement[] 
     return parts;
 }
 
+/* A step that has left no record: what ends with it, and the steps that came before. */
+function describeUnrecorded(scene: Scene, view: View, event: number): HTMLElement[] {
+    const { run } = scene;
+    const [time, lane] = [run.time[event], run.lane[event]];
+    const ending = run.spansOf(lane).between(time, time).filter((span) => span.to === time)
+        .map((span) => element('p', 'state',
+            `Until now: ${spanWords(span)}, since ${run.timeText(span.from, 1e9)}`));
+    const earlier = run.steps.filter((step) => step.time < time).map((step) => step.record);
+    return [...eventHead(scene, event, element('h3', '', run.words(event))), ...ending,
+        element('p', 'faint', 'This happens by itself as time passes, so it has no record.'),
+        ...earlier.length
+            ? [section('Steps before it', rows(scene, view, 'steps', earlier, CAUSES_SHOWN))] : [],
+        lateSection('Node state', stateTable(run, run.recordAt(time), lane))];
+}
+
 /* A lane at a time: what lasts there, the state of the nodes, and the lane's last events. */
 function describeMoment(scene: Scene, view: View, { lane, time }: Moment): HTMLElement[] {
     const { run } = scene;
@@ -121,9 +144,7 @@ function describeMoment(scene: Scene, view: View, { lane, time }: Moment): HTMLE
     const at = (when: number) => run.timeText(when, 1e9);
     const spans = run.spansOf(lane).between(time, time)
         .filter((span) => span.what !== 'fault' && (span.to > time || span.to >= run.ended))
-        .map(({ what, words = what, more, from }) => element('p', 'state',
-            `${what === 'store_knows' ? 'leader record: ' : ''}${words}${more ? ` (${more})` : ''}`
-                + `, since ${at(from)}`));
+        .map((span) => element('p', 'state', `${spanWords(span)}, since ${at(span.from)}`));
     const last = Array.from(run.between(0, time, 1).filter((one) => run.lane[one] === lane)
         .subarray(-EFFECTS_SHOWN));
     return [button('close', () => { scene.choose(-1); }, 'Close'),

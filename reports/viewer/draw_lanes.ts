@@ -9,7 +9,21 @@ import { axisStep, axisText } from './time_text';
 
 const LABEL_ROOM = 84; /* between two times on the axis */
 
-function drawAxis(pen: Pen, scale: Scale, bottom: number): void {
+/* The flag on the axis at which the run failed or ended; null: none is in view. */
+export function endFlag(pen: Pen, scale: Scale, run: Run):
+    { x: number; left: number; width: number; words: string } | null {
+    const failed = run.failedAt !== null;
+    const x = scale.x(run.failedAt ?? run.ended);
+    if (x < scale.left || x > scale.right || (!failed && run.shown <= run.ended))
+        return null;
+    const words = failed ? 'failed here' : 'the run ended';
+    const width = pen.widthOf(words, { bold: true }) + 12;
+    return { x, left: Math.min(x, scale.right - width), width, words };
+}
+
+/* A part of a time would read as another time, so a label is whole or absent. */
+function drawAxis(pen: Pen, scale: Scale, run: Run, bottom: number): void {
+    const flag = endFlag(pen, scale, run);
     const isEven = scale instanceof EvenScale;
     const step = isEven ? Math.min(1e5, axisStep(scale.length(1)))
         : axisStep(scale.length(LABEL_ROOM));
@@ -19,8 +33,10 @@ function drawAxis(pen: Pen, scale: Scale, bottom: number): void {
     for (let t = Math.ceil(scale.from / step) * step; t <= scale.to; t = next(t)) {
         const x = scale.x(t);
         pen.fill('rule', Math.round(x), AXIS_HEIGHT - 5, 1, bottom - AXIS_HEIGHT + 5);
-        pen.text(axisText(t, step, scale.to), x + 4, AXIS_HEIGHT / 2, LABEL_ROOM,
-                 { color: 'faint', small: true });
+        const text = axisText(t, step, scale.to);
+        const right = x + 4 + pen.widthOf(text, { small: true });
+        if (right <= scale.right && (!flag || right < flag.left || x > flag.left + flag.width))
+            pen.text(text, x + 4, AXIS_HEIGHT / 2, LABEL_ROOM, { color: 'faint', small: true });
     }
 }
 
@@ -66,7 +82,7 @@ export function drawLanes(pen: Pen, scale: Scale, run: Run, layout: Layout, spot
         pen.fill('after', x, AXIS_HEIGHT, scale.right - x, layout.height - AXIS_HEIGHT);
     }
     drawBands(pen, scale, run, layout);
-    drawAxis(pen, scale, layout.height);
+    drawAxis(pen, scale, run, layout.height);
     for (const row of layout.rows) {
         if (row.kind === 'store') {
             const x = Math.max(scale.left, scale.x(0));

@@ -2,6 +2,7 @@
 /* Draws single events on top of the lanes: messages, the chosen event with its causes, what the
  * search has found, the numbered steps, and the failure. */
 import { drawArrows } from './draw_arrows';
+import { endFlag } from './draw_lanes';
 import { AXIS_HEIGHT, TRACK_HEIGHT, type Layout, type Row } from './lane_layout';
 import type { Pen } from './pen';
 import type { Step } from './report_data';
@@ -154,16 +155,13 @@ function drawFound({ pen, scale, scene }: Picture): void {
 
 /* Where the run failed, or ended: behind it is only what the leases allow. */
 function drawEnd({ pen, scale, scene: { run }, layout }: Picture): void {
-    const failed = run.failedAt !== null;
-    const time = run.failedAt ?? run.ended;
-    const x = scale.x(time);
-    if (x < scale.left || x > scale.right || (!failed && run.shown <= run.ended))
+    const flag = endFlag(pen, scale, run);
+    if (!flag)
         return;
-    const words = failed ? 'failed here' : 'the run ended';
-    const width = pen.widthOf(words, { bold: true }) + 12;
-    const left = Math.min(x, scale.right - width);
-    pen.fill(failed ? 'alarm' : 'faint', x - 1, 0, 2, layout.height);
-    pen.fill(failed ? 'alarm' : 'faint', left, 2, width, AXIS_HEIGHT - 5);
+    const { x, left, width, words } = flag;
+    const color = run.failedAt === null ? 'faint' : 'alarm';
+    pen.fill(color, x - 1, 0, 2, layout.height);
+    pen.fill(color, left, 2, width, AXIS_HEIGHT - 5);
     pen.text(words, left + 6, AXIS_HEIGHT / 2, width, { color: 'on-alarm', bold: true });
 }
 

@@ -69,7 +69,9 @@ export class EventList {
     }
 
     private rowAtInstant(): number {
-        return firstIndex(this.records.length, (i) => this.records[i] > this.scene.instant) - 1;
+        const { run, instant } = this.scene;
+        return firstIndex(this.records.length,
+                          (i) => run.numberOf(this.records[i]) > run.numberOf(instant)) - 1;
     }
 
     private reveal(): void {
@@ -94,7 +96,7 @@ export class EventList {
             const row = eventRow(this.scene, record, span);
             row.dataset.record = String(record);
             return row;
-        }), first, this.rowHeight, this.rowAtInstant());
+        }), first, (i) => i * this.rowHeight, this.rowAtInstant());
     }
 
     private point(target: EventTarget | null): void {

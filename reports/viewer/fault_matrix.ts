@@ -10,8 +10,10 @@ export type FindingOpener = (path: string, cell: string) => (() => void) | undef
 const KINDS = { deployment: 'Drills', action: 'Actions', nodes: 'Nodes', leader: 'Leader',
     link: 'Links', call: 'Calls', file: 'File operations' };
 const SIGNS = { passed: '✓', failed: '✕', not_judged: '?', not_run: '○', off: 'off' };
+const STATES = { passed: 'passed', failed: 'failed', not_judged: 'tried, but not judged',
+    not_run: 'not tried', off: 'off in this scenario' };
 const REASONS: Partial<Record<string, string>> = {
-    no_effect: 'The fault had no effect, or its inputs were not judged.',
+    no_effect: 'The fault had no effect, or its runs were not judged.',
     other_shard: 'It belongs to another shard.' };
 const STEPS: Partial<Record<string, [down: number, right: number]>> = {
     ArrowUp: [-1, 0], ArrowDown: [1, 0], ArrowLeft: [0, -1], ArrowRight: [0, 1] };
@@ -25,7 +27,8 @@ function legend(): HTMLElement {
         element('li', '', element('span', className, sign), text);
     return element('ul', 'faint',
         ...Object.entries(SIGNS).map(([state, sign]) => entry(`cell ${state}`, sign,
-            state === 'off' ? 'off in this scenario' : words(state))),
+            state === 'not_run' ? 'not tried, or without effect'
+                : STATES[state as MatrixCell['state']])),
         entry('cell', '', 'does not apply'));
 }
 
@@ -45,8 +48,9 @@ function cellSign(row: MatrixRow, cell: MatrixCell, summary: string, key: string
     sign.dataset.cell = key;
     if (open) /* with the focus, the details could grow over the button before it is released */
         sign.addEventListener('mousedown', (event) => { event.preventDefault(); });
-    const outcome = [words(state), earlier && 'since an earlier campaign',
-        input && `with input ${String(input)}`];
+    const outcome = [earlier ? 'tried only by an earlier campaign'
+        : reason === 'no_effect' ? 'tried without effect' : STATES[state],
+    input && `with input ${String(input)}`];
     const lines = [`${row.label}, ${column}: ${outcome.filter(Boolean).join(' ')}`, `${summary}.`,
         reason && (REASONS[reason] ?? `Why: ${reason}.`), enable && `To turn it on: ${enable}`,
         finding && `Finding: ${finding}`];
@@ -99,9 +103,9 @@ function kindTable(matrix: Matrix, index: number, heading: string, rows: MatrixR
 
 export function matrixSection(matrix: Matrix, index: number, opener: FindingOpener,
                               view: View): HTMLElement {
-    const progress = `${String(matrix.done)} of ${String(matrix.total)} cells done`;
-    const status = element('p', '', 'Select a cell or a column for its details; the arrow keys move'
-        + ' within a table. A failed cell opens its finding.');
+    const progress = `Planned faults: ${String(matrix.done)} of ${String(matrix.total)} tried`;
+    const status = element('p', '', 'Each sign is one planned fault. Select it or a heading for'
+        + ' details; the arrow keys move within a table. A failed one opens its finding.');
     status.setAttribute('role', 'status');
     const section = element('section', 'matrix',
                             element('h2', '', `Fault matrix of ${matrix.scenario}`),

@@ -18,7 +18,8 @@ export interface KeyActions {
 /* Fields take all keys, and texts that scroll take the arrows. */
 function needsKey({ target, key }: KeyboardEvent): boolean {
     return target instanceof Element && (target.matches('input, select')
-        || (key.startsWith('Arrow') && target.matches('.terminal, pre')));
+        || (key.startsWith('Arrow') && target.matches('.terminal, pre'))
+        || (['ArrowUp', 'ArrowDown'].includes(key) && target.closest('.details') !== null));
 }
 
 /* Listen until the signal aborts. */

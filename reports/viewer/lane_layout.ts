@@ -9,6 +9,8 @@ export const TRACK_HEIGHT = 21;
 const MEMBER_HEIGHT = 58;
 const PROGRAM_HEIGHT = 38; /* the least; their words are in the Logs view */
 const ARROWS_HEIGHT = 270; /* the least for all members together, if they exchange messages */
+const ARROWS_HEIGHT_LOW = 165; /* likewise, in a window that is lower than LOW_WINDOW */
+const LOW_WINDOW = 720;
 const STORE_HEIGHT = 50;
 const FOLDED_HEIGHT = 26;
 const TRACKS_MAX = 5;
@@ -67,7 +69,8 @@ function heightOf(run: Run, lane: Lane, tracks: number): number {
         if (!run.messages.length)
             return MEMBER_HEIGHT;
         return Math.max(run.data.programs ? PROGRAM_HEIGHT : MEMBER_HEIGHT,
-                        Math.round(ARROWS_HEIGHT / Math.max(3, run.members.length)));
+                        Math.round((innerHeight < LOW_WINDOW ? ARROWS_HEIGHT_LOW : ARROWS_HEIGHT)
+                            / Math.max(3, run.members.length)));
     case 'store':
         return STORE_HEIGHT;
     case 'faults':

@@ -26,7 +26,7 @@ export interface Span {
 
 /* One of the few events that explain what happened. */
 export interface Step {
-    record: number; /* -1: it has left none */
+    record: number; /* -1: it has left none; Run.steps then has the index of a stand-in */
     time: number;
     lane: number;
     words: string;
@@ -152,11 +152,24 @@ export interface Numbers {
     [name: string]: number | Numbers;
 }
 
+/* A number over the seeds of a scenario: see reports/number_totals.h. */
+export interface Total {
+    runs: number;
+    p50: number;
+    worst: number;
+    worst_seed: number;
+}
+
+export interface Totals {
+    [name: string]: Total | Totals;
+}
+
 /* One seed of a scenario in the results of a suite. */
 export interface SeedResult {
     seed: number;
     verdict: string;
     simulated_ns: number;
+    cut_short?: boolean; /* by a failure, so its numbers are too small */
     expected_failure?: boolean;
     property?: string;
     text?: string;
@@ -178,6 +191,7 @@ export interface ScenarioResult {
     dropped?: string[]; /* checks that are off */
     notes?: string[];
     warnings?: { text: string; file: string; line: number }[];
+    numbers?: Totals;
     runs: SeedResult[];
 }
 

@@ -18,11 +18,11 @@ export function rowList(label: string, rows: HTMLElement, scrolled: () => void):
 }
 
 /* first: the index of the first row in the list. now: of the row at the selected instant. */
-export function placeRows(rows: HTMLElement, shown: HTMLElement[], first: number, height: number,
-                          now: number): void {
+export function placeRows(rows: HTMLElement, shown: HTMLElement[], first: number,
+                          topOf: (index: number) => number, now: number): void {
     shown.forEach((row, i) => {
         row.tabIndex = -1;
-        row.style.top = `${String((first + i) * height)}px`;
+        row.style.top = `${String(topOf(first + i))}px`;
         row.classList.toggle('now', first + i === now);
     });
     rows.replaceChildren(...shown);

@@ -20,8 +20,8 @@ function cellNotice({ search }: ReportData, view: View): string[] {
     const cell = row?.cells.at(column);
     if (!row || cell?.state !== 'failed')
         return [];
-    return [`The cell “${row.label}, ${cell.column.replaceAll('_', ' ')}” failed with the same `
-        + 'finding. This run stands for all such inputs, and may have other faults.'];
+    return [`The fault “${row.label}, ${cell.column.replaceAll('_', ' ')}” led to this finding. `
+        + 'This run stands for all runs that failed in the same way, and may have other faults.'];
 }
 
 export function runContext(report: ReportData, index: number, view: View): RunContext {

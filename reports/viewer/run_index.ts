@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A run, prepared so that drawing and searching need not look at every record. All times count from
- * the run's beginning. */
+ * the run's beginning. A step that has left no record, such as the end of a lease, gets a stand-in
+ * with an index from `count` on. Compare indices by `numberOf`, which puts those in their place. */
 import type { Lane, Part, Payloads, RunData, Span, Step } from './report_data';
 import { timeText } from './time_text';
 import { readTraffic, type Transfer } from './traffic';
@@ -64,6 +65,7 @@ export class Run {
     readonly messages: Transfer[]; /* those between two lanes, in the order of their ends */
     readonly delayed: Transfer[];
     readonly lostItems: Set<number>; /* the records that acknowledged them */
+    private readonly standIns: Step[];
     private unpacked: Promise<Payloads> | null = null;
     private readonly spans = new Map<number, SpanList>();
     private readonly atLeast: Int32Array[]; /* for each weight: the records that have it or more */
@@ -78,16 +80,19 @@ export class Run {
                 readonly readLines: (part: Part) => Promise<string>) {
         const { records, began } = data;
         this.count = records.time.length;
-        this.time = Float64Array.from(records.time, (t) => t - began);
-        this.lane = Int16Array.from(records.lane);
-        this.weight = Uint8Array.from(records.weight);
-        this.cause = Int32Array.from(records.cause);
+        const extra = data.steps.filter((step) => step.record < 0);
+        this.time = Float64Array.from(records.time.concat(extra.map((step) => step.time)),
+                                      (t) => t - began);
+        this.lane = Int16Array.from(records.lane.concat(extra.map((step) => step.lane)));
+        this.weight = Uint8Array.from(records.weight.concat(extra.map(() => HEADLINE)));
+        this.cause = Int32Array.from(records.cause.concat(extra.map(() => -1)));
         this.lanes = data.lanes;
         this.members = data.lanes.filter((lane) => lane.kind === 'member');
         this.steps = data.steps.map((step) => {
             const crash = data.spans.find(({ what, record = -1 }) =>
                 what === 'down' && step.record >= 0 && this.cause[record] === step.record);
             return { ...step, time: step.time - began,
+                record: step.record < 0 ? this.count + extra.indexOf(step) : step.record,
                 more: [crash?.more, step.more].filter(Boolean).join(', ') };
         });
         this.ended = data.ended - began;
@@ -103,14 +108,18 @@ export class Run {
         this.messages = this.traffic.filter((one) => one.isMessage && one.from >= 0 && one.to >= 0)
             .sort((a, b) => a.ended - b.ended);
         this.delayed = this.messages.filter((one) => one.fate === 'delayed');
+        this.standIns = this.steps.filter((step) => !this.isRecorded(step.record));
         this.lostItems = new Set(data.latencies.rows
             .filter((row) => row[3] === 'lost' && row[0] >= 0).map((row) => row[0]));
         this.twoLead = this.findTwoLeaders();
         this.atLeast = [0, 1, 2, HEADLINE].map((least) => {
-            const found = [];
+            const found: number[] = [];
             for (let i = 0; i < this.count; i++)
                 if (this.weight[i] >= least)
                     found.push(i);
+            for (const { record, time } of this.standIns)
+                found.splice(firstIndex(found.length, (k) => this.time[found[k]] > time), 0,
+                             record);
             return Int32Array.from(found);
         });
     }
@@ -133,15 +142,22 @@ export class Run {
         return this.spans.get(lane) ?? new SpanList([]);
     }
 
-    /* The number of a record in the trace, from 1. */
+    isRecorded(i: number): boolean {
+        return i < this.count;
+    }
+
+    /* The number of a record in the trace, from 1. That of a stand-in lies between two. */
     numberOf(i: number): number {
+        if (!this.isRecorded(i))
+            return this.numberOf(this.recordAt(this.time[i])) + 0.5;
         return this.data.records.number?.[i] ?? i + 1;
     }
 
     /* The record with this number, or the next one that the report has; -1: none. */
     withNumber(number: number): number {
         const i = firstIndex(this.count, (k) => this.numberOf(k) >= number);
-        return i < this.count ? i : -1;
+        return this.standIns.find(({ record }) => this.numberOf(record) === number)?.record
+            ?? (i < this.count ? i : -1);
     }
 
     /* A time as text; span: how much time is in view. */
@@ -150,6 +166,8 @@ export class Run {
     }
 
     words(i: number): string {
+        if (!this.isRecorded(i))
+            return this.standIns[i - this.count].words;
         const words = this.data.records.texts[this.data.records.words[i]] ?? '';
         return this.lostItems.has(i) ? `${words} · later lost` : words;
     }
@@ -186,7 +204,7 @@ export class Run {
 
     /* The record at which the run went wrong, or else ended. */
     decisive(): number {
-        return this.steps.filter((step) => step.hot && step.record >= 0).at(-1)?.record
+        return this.steps.filter((step) => step.hot).at(-1)?.record
             ?? this.recordAt(this.failedAt ?? this.ended);
     }
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The page of one run: the verdict, the steps, the chart, and events as text. */
-import { go, link, type View } from './address';
+import { allRunsLink, type View } from './address';
 import { Chart } from './chart';
+import { compareMenu } from './compare_menu';
 import { Details } from './details';
 import { button, clueLines, element, prose } from './element';
 import { EventList } from './event_list';
@@ -156,7 +157,7 @@ export class RunPage {
 
     private build(): void {
         const { data } = this.run;
-        const { notices, reservations, others, failsWithOthers } = this.context;
+        const { index, notices, reservations, others, failsWithOthers } = this.context;
         const title = element('h1', '', failsWithOthers ? 'The scenario failed' : data.title);
         const phases = data.phases.map(({ name, from, to }) =>
             to > from ? `${name} (${durationText(to - from)})` : name);
@@ -164,12 +165,13 @@ export class RunPage {
             data.steps_left_out && `${count(data.steps_left_out, 'further step')} not listed`];
         const header = element('header', failsWithOthers ? 'bad' : data.mood, title,
             element('p', 'why', ...prose(data.why ?? '')),
-            ...clueLines(data.clues),
+            element('div', 'clues', ...clueLines(data.clues)),
             ...notices.map((notice) => element('p', 'clue notice', ...prose(notice))),
             element('p', 'faint', facts.filter(Boolean).join(' · '), ...reservations ? [' · ',
                 button('reservations', () => { this.openTerminal(); }, reservations)] : []));
         if (others.length)
-            header.prepend(this.ways());
+            header.prepend(element('nav', '', allRunsLink(),
+                others.length > 1 ? compareMenu(index, others, this.view.signal) : ''));
         const { canvas } = this.chart;
         canvas.tabIndex = 0;
         canvas.setAttribute('role', 'img');
@@ -182,29 +184,6 @@ export class RunPage {
                                  this.latency.root, scroller);
         this.root.append(header, this.steps(), data.programs ? '' : this.history.root, timeline,
                          element('div', 'texts', this.panel.root, this.details.root), pointer.tip);
-    }
-
-    /* The ways to other pages: back to all runs, and beside another run. */
-    private ways(): HTMLElement {
-        const back = element('a', 'back', '‹ All runs');
-        back.href = link({ all: '' });
-        const ways = element('nav', '', back);
-        const { index: here, others } = this.context;
-        const choice = element('select', 'tool', element('option', '', 'Compare with …'));
-        choice.setAttribute('aria-label', 'Compare with another run');
-        others.forEach((run, i) => {
-            if (i === here)
-                return;
-            const one = element('option', '', `${runName(run)}: ${run.title}`);
-            one.value = String(i);
-            choice.append(one);
-        });
-        choice.addEventListener('change', () => {
-            go({ compare: `${String(here)},${choice.value}` });
-        });
-        if (others.length > 1)
-            ways.append(choice);
-        return ways;
     }
 
     private steps(): HTMLElement {
@@ -269,6 +248,13 @@ export class RunPage {
             this.latency.refresh();
             this.redraw();
         }, signal);
+        /* On a phone, the details are a sheet; style.css keeps room for it below these parts. */
+        this.root.addEventListener('click', ({ target }) => {
+            const isSheet = getComputedStyle(this.details.root).position === 'fixed';
+            if (isSheet && target instanceof Element)
+                target.closest('.scroller, .history, .steps li')
+                    ?.scrollIntoView({ block: 'nearest' });
+        });
         addEventListener('resize', () => { this.chart.place(); this.redraw(); }, { signal });
         signal.addEventListener('abort', () => {
             cancelAnimationFrame(this.frame);
@@ -378,10 +364,7 @@ export class RunPage {
             return;
         const step = this.run.steps[number - 1];
         this.scene.window.reveal(step.time);
-        if (step.record >= 0)
-            this.choose(step.record);
-        else
-            this.seek(step.time, step.lane);
+        this.choose(step.record);
     }
 
     private seek(time: number, lane?: number): void {

@@ -9,11 +9,8 @@ const PAUSE_MS = 120; /* without a key before the search begins */
 function searchWords(run: Run, wanted: string): number[] {
     const { texts, words } = run.data.records;
     const matching = texts.map((text) => text.toLowerCase().includes(wanted));
-    const found = [];
-    for (let i = 0; i < run.count; i++)
-        if (matching[words[i]])
-            found.push(i);
-    return found;
+    return Array.from(run.between(-Infinity, Infinity, 0)).filter((i) =>
+        run.isRecorded(i) ? matching[words[i]] : run.words(i).toLowerCase().includes(wanted));
 }
 
 export class Search {

@@ -16,7 +16,7 @@ function chart(label: string, ...shapes: Node[]): HTMLElement {
 }
 
 /* The largest of any number of values; 0 if there is none above it. */
-export function largest(values: number[]): number {
+function largest(values: number[]): number {
     return values.reduce((most, value) => Math.max(most, value), 0);
 }
 

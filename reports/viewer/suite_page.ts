@@ -120,7 +120,8 @@ function scenarioLine(report: ReportData, scenario: ScenarioResult, index: numbe
     const shown = seriesOf(scenario).find((series) => SHOWN_FIRST.includes(series.name));
     summary.append(shown ? seriesChart(shown) : element('span', 'small-chart'),
                    element('span', 'faint', shown
-                       ? `${numberWords(shown.name)} ${numberText(shown.name, shown.worst)}` : ''),
+                       ? `${numberWords(shown.name)}: up to ${numberText(shown.name, shown.worst)}`
+                       : ''),
                    firstRun(report, index));
     const line = view.keepOpen(String(index), element('details', 'scenario', summary));
     const fill = () => {

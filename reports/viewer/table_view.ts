@@ -64,6 +64,13 @@ function fold(rows: Shown[], pattern: (i: number) => string): Shown[] {
     return shown;
 }
 
+/* Where room is short, the directories of a path give way to the name of its file. */
+function pathParts(path: string): HTMLElement[] {
+    const name = Math.max(0, path.lastIndexOf('/'));
+    return [element('span', 'directories', path.slice(0, name)),
+        element('span', 'name', path.slice(name))];
+}
+
 export class TableView {
     readonly root: HTMLElement;
     readonly tools = element('span', 'filters');
@@ -74,6 +81,8 @@ export class TableView {
     private readonly scroller: HTMLElement;
     private readonly key: string; /* in the view */
     private shown: Shown[] | null = null;
+    private tops = [0]; /* of each row that is shown, and the end of the last, in pixels */
+    private width = 0; /* at which they were measured */
     private onlyNotable: boolean;
     private followed = -1;
     private drawn = '';
@@ -115,7 +124,9 @@ export class TableView {
         }
         const { chosen } = this.scene;
         this.unfold(this.shown.find((row) => row.folded?.some((one) => one.record === chosen)));
-        const top = this.pastCount() * ROW_HEIGHT;
+        if (this.scroller.clientWidth !== this.width)
+            this.setRows(this.shown);
+        const top = this.tops[this.pastCount()];
         const { scrollTop, clientHeight } = this.scroller;
         const isVisible = top > scrollTop && top < scrollTop + clientHeight + ROW_HEIGHT / 2;
         if (isFresh || (this.followed !== this.scene.instant && !isVisible))
@@ -131,9 +142,19 @@ export class TableView {
         return this.shown?.[by > 0 ? past : past - (isOnRow ? 2 : 1)]?.record ?? -1;
     }
 
+    /* A row that tells of damage has as many lines as its text needs, so it is measured. */
     private setRows(shown: Shown[]): void {
         this.shown = shown;
-        this.rows.style.height = `${String(shown.length * ROW_HEIGHT)}px`;
+        this.width = this.scroller.clientWidth;
+        const tall = new Map(shown.filter((row) => this.scene.run.isDamage(row.record))
+            .map((row) => [row, this.line(row)]));
+        const trial = element('div', '', ...tall.values());
+        this.rows.append(trial);
+        this.tops = [0];
+        for (const [i, row] of shown.entries())
+            this.tops.push(this.tops[i] + Math.max(ROW_HEIGHT, tall.get(row)?.offsetHeight ?? 0));
+        trial.remove();
+        this.rows.style.height = `${String(this.tops[shown.length])}px`;
         this.drawn = '';
     }
 
@@ -146,7 +167,9 @@ export class TableView {
 
     private pastCount(): number {
         const shown = this.shown ?? [];
-        return firstIndex(shown.length, (i) => shown[i].record > this.scene.instant);
+        const { run, instant } = this.scene;
+        return firstIndex(shown.length,
+                          (i) => run.numberOf(shown[i].record) > run.numberOf(instant));
     }
 
     /* A row must contain every word or "quoted phrase", and none that follows a minus. */
@@ -168,7 +191,7 @@ export class TableView {
             });
         this.status.textContent = isFiltered ? `${found.length.toLocaleString('en')} found` : '';
         const rows = found.concat(run.landmarks().map((record) => ({ record, index: -1 })))
-            .sort((a, b) => a.record - b.record)
+            .sort((a, b) => run.numberOf(a.record) - run.numberOf(b.record))
             .filter((one, i, all) => one.record !== all[i - 1]?.record);
         this.setRows(!table.pattern || terms.length ? rows : fold(rows, table.pattern)
             .flatMap((one) => this.view.isOpen(String(one.record)) ? one.folded ?? one : one));
@@ -186,9 +209,11 @@ export class TableView {
         const { run, instant, chosen } = this.scene;
         const row = index < 0 ? null : this.table.row(index);
         const step = run.steps.findIndex((one) => one.record === record);
-        const cells = row?.cells.map((text, i) =>
-            element('span', this.table.columns[i].toLowerCase(),
-                    ...run.isDamage(record) ? prose(text) : [text]));
+        const cells = row?.cells.map((text, i) => {
+            const column = this.table.columns[i].toLowerCase();
+            return element('span', column, ...run.isDamage(record) ? prose(text)
+                : column === 'path' ? pathParts(text) : [text]);
+        });
         const words = step < 0 ? run.words(record)
             : [run.steps[step].words, run.steps[step].more].filter(Boolean).join(': ');
         const line = button(`line ${row ? `entry ${row.marks}` : 'landmark'}`,
@@ -197,7 +222,7 @@ export class TableView {
             element('i', '', step < 0 ? '' : element('span', 'number', String(step + 1))),
             ...cells ?? [element('span', 'message', words)]);
         line.classList.toggle('hot', step >= 0 && run.steps[step].hot === true);
-        line.classList.toggle('future', record > instant);
+        line.classList.toggle('future', run.numberOf(record) > run.numberOf(instant));
         line.style.setProperty('--hue', String((row?.lanes[0] ?? 0) * 137 - 20));
         line.ariaPressed = String(record === chosen);
         return line;
@@ -205,14 +230,15 @@ export class TableView {
 
     private drawRows(): void {
         const { scrollTop, clientHeight } = this.scroller;
-        const first = Math.max(0, Math.floor(scrollTop / ROW_HEIGHT) - BEYOND);
-        const last = Math.ceil((scrollTop + clientHeight) / ROW_HEIGHT) + BEYOND;
+        const rowAt = (y: number) => firstIndex(this.tops.length, (i) => this.tops[i] >= y);
+        const first = Math.max(0, rowAt(scrollTop) - BEYOND);
+        const last = rowAt(scrollTop + clientHeight) + BEYOND;
         const state = [first, last, this.scene.instant, this.scene.chosen].join();
         if (state === this.drawn || !this.shown)
             return;
         this.drawn = state;
         placeRows(this.rows, this.shown.slice(first, last).map((row) =>
             row.folded ? this.foldLine(row, row.folded.length) : this.line(row)),
-        first, ROW_HEIGHT, this.pastCount() - 1);
+        first, (i) => this.tops[i], this.pastCount() - 1);
     }
 }

@@ -4,6 +4,7 @@
 const MILLISECOND = 1e6;
 const SECOND = 1e9;
 const MINUTE = 60 * SECOND;
+const HOUR = 60 * MINUTE;
 
 /* A time of the run with so many digits behind the point; minutely: in minutes and seconds. */
 function withDigits(time: number, digits: number, minutely: boolean): string {
@@ -32,19 +33,34 @@ export function axisText(time: number, step: number, last: number): string {
     return withDigits(time, digits, last >= 10 * MINUTE && time > 0);
 }
 
-/* A rounded duration. */
+/* A duration with the digits that the terminal prints: the rest is cut off, not rounded. */
 export function durationText(duration: number): string {
-    if (duration >= 180 * MINUTE)
-        return `${Math.round(duration / MINUTE / 60).toLocaleString('en')} h`;
-    if (duration >= 2 * MINUTE)
-        return `${String(Math.round(duration / MINUTE))} min`;
-    if (duration >= 10 * SECOND)
-        return `${String(Math.round(duration / SECOND))} s`;
+    const whole = (unit: number) => Math.floor(duration / unit);
+    const tenths = (unit: number) => String(whole(unit / 10) / 10);
+    const sixtieths = (unit: number) => String(whole(unit) % 60).padStart(2, '0');
+    if (duration >= 2 * HOUR)
+        return `${whole(HOUR).toLocaleString('en')}h${sixtieths(MINUTE)}m`;
+    if (duration >= 100 * SECOND)
+        return `${String(whole(MINUTE))}m${sixtieths(SECOND)}s`;
     if (duration >= SECOND)
-        return `${(duration / SECOND).toFixed(1)} s`;
+        return `${tenths(SECOND)} s`;
     if (duration >= MILLISECOND)
-        return `${String(Math.round(duration / MILLISECOND))} ms`;
-    return `${String(Math.round(duration / 1000))} µs`;
+        return `${duration < 10 * MILLISECOND ? tenths(MILLISECOND)
+            : String(whole(MILLISECOND))} ms`;
+    return `${String(whole(1000))} µs`;
+}
+
+/* A duration with all its digits, in the largest unit that suits it. */
+export function exactDurationText(duration: bigint): string {
+    const units = [[HOUR, 'h'], [MINUTE, 'min']] as const;
+    for (const [unit, name] of units)
+        if (duration >= unit && duration % BigInt(unit) === 0n)
+            return `${String(duration / BigInt(unit))} ${name}`;
+    const [places, name] = duration >= SECOND || !duration ? [9, 's']
+        : duration >= MILLISECOND ? [6, 'ms'] : [3, 'µs'];
+    const digits = String(duration).padStart(places + 1, '0');
+    const fraction = `.${digits.slice(-places)}`.replace(/\.?0*$/, '');
+    return `${digits.slice(0, -places)}${fraction} ${name}`;
 }
 
 /* The smallest of 1, 2 and 5 times a power of ten that is at least `least`. */

@@ -72,6 +72,7 @@ async function openPage(report: ReportData, place: HTMLElement): Promise<void> {
     } else if (view.has('compare')) {
         await openRuns(report, place, view, view.get('compare').split(','));
     } else if (several && !view.has('run') && (view.has('all') || !isAboutOneRun(report))) {
+        view.keepAsOverview();
         place.replaceChildren(suitePage(report, view));
         scrollTo(0, suiteScroll);
         restoreCell(view);

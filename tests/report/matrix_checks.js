@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { assertInert, assertSays, shows, textOf, waitFor } from './report_pages.js';
+import { assertInert, assertSays, isInView, shows, textOf, waitFor } from './report_pages.js';
 
 /* The client calls the server every second. If it is fragile, it exits when a reply is lost. */
 const PROGRAM = String.raw`$SIG{PIPE} = "IGNORE";
@@ -55,12 +55,6 @@ async function assertDrawn(page, { rows }) {
         assert.ok(head.every((_, i) => body.some((row) => row[i])), head.join());
 }
 
-/* Whether nothing covers the element, and it is in the window. */
-function isInView(element) {
-    const { x, y, width, height } = element.getBoundingClientRect();
-    return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
-}
-
 export const matrixChecks = {
     async 'matrix: a failed cell opens its finding, and Back returns to it'(reports) {
         const [matrix] = campaign(reports, 'fragile').search.matrices;
@@ -69,7 +63,7 @@ export const matrixChecks = {
         await assertSays(page, reports.printed['fragile.html']);
         await page.click('td .failed');
         await shows(page, '.run header', /client exited with status 3/);
-        await shows(page, '.notice', /The cell “.+” failed with the same finding.*other faults/);
+        await shows(page, '.notice', /The fault “.+” led to this finding.*other faults/);
         await page.goBack();
         await page.waitForSelector('.matrix');
         await page.focus('td .failed');
@@ -97,11 +91,16 @@ export const matrixChecks = {
         await page.click('.verbose summary');
         await shows(page, '.verbose', /runs that exercised each check[^]*not run: /);
         assert.equal(await textOf(page, '.matrix .why'),
-                     `${matrix.done} of ${matrix.total} cells done`);
+                     `Planned faults: ${matrix.done} of ${matrix.total} tried`);
+        assert.ok(reports.printed['sturdy.html']
+            .includes(`planned faults: ${matrix.done} of ${matrix.total} tried`));
         assert.equal(await page.$('.matrix button'), null);
-        await page.click('td .off[title*=no_reply]');
-        await shows(page, STATUS, /no_reply: off\n.*\nTo turn it on: fuzz: {often: \[no_reply]}$/);
+        await page.click('td .off[title*="no_reply:"]');
+        await shows(page, STATUS,
+            /no_reply: off in this scenario\n.*\nTo turn it on: fuzz: {often: \[no_reply]}$/);
         await page.keyboard.press('ArrowRight');
+        assert.doesNotMatch(await textOf(page, STATUS), /no_reply: off/);
+        await page.keyboard.press('ArrowLeft');
         await shows(page, STATUS, /no_reply: off/);
         await page.keyboard.press('ArrowUp');
         await shows(page, STATUS, /^no_reply\nThe reply never comes/);
@@ -125,8 +124,8 @@ export const matrixChecks = {
             ].map((cell) => ({ kind: 'nodes', label: odd, cells: [cell] })) }));
         assert.equal(await textOf(page, '.matrix tbody th'), '</script><img src=x>\\u202e\\u001b');
         await page.click('td .failed');
-        for (const text of [/Finding: <\/script><img/, /not run since an earlier campaign/,
-            /had no effect/, /another shard/]) {
+        for (const text of [/Finding: <\/script><img/, /tried only by an earlier campaign/,
+            /tried without effect\n[^]*had no effect/, /another shard/]) {
             await shows(page, STATUS, text);
             await assertInert(page);
             await page.keyboard.press('ArrowDown');

@@ -153,6 +153,8 @@ export const programChecks = {
         await waitFor(page, () => document.querySelector('.code-tools input')?.value === 'repair');
         const phone = await reports.open('code/index.html', { width: 400, touch: true });
         await shows(phone, '.why', /66% of 3 lines/);
+        await phone.type('.code-tools input', 'absent');
+        await shows(phone, '.why', /^No file or function matches “absent”\.$/);
         assert.ok(await phone.evaluate(() => document.documentElement.scrollWidth <= 400));
     },
 

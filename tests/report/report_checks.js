@@ -308,7 +308,8 @@ end`);
 
     async 'two runs are compared'(reports) {
         const page = await reports.open('suite.html', { hash: '#run=0' });
-        await page.select('nav select', '1');
+        await page.click('.menu summary');
+        await page.click('.menu a');
         await waitFor(page, () => document.querySelector('.compare'));
         assert.equal((await page.$$('.pairs .first')).length, 1);
         assert.match(await textOf(page, '.why'), /^They differ first at/);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Makes reports, opens them in a headless Chromium, and reads what they show. */
+/* Makes reports, opens them in a headless Chromium or Firefox, and reads what they show. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -18,11 +18,21 @@ export class Reports {
 
     async start() {
         this.browser = await puppeteer.launch({ executablePath: '/usr/bin/chromium',
-            args: ['--no-sandbox', '--disable-gpu'] });
+            args: ['--no-sandbox', '--disable-gpu', '--no-proxy-server',
+                '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1'] });
+    }
+
+    /* Only a few checks need it. Like Chromium, it can look up no host. */
+    async startFirefox() {
+        this.firefox ??= await puppeteer.launch({ browser: 'firefox',
+            executablePath: '/usr/bin/firefox-esr',
+            extraPrefsFirefox: { 'network.dns.disabled': true, 'network.proxy.type': 0 } });
+        return this.firefox;
     }
 
     async stop() {
         await this.browser?.close();
+        await this.firefox?.close();
         rmSync(this.folder, { recursive: true });
     }
 
@@ -65,17 +75,19 @@ export class Reports {
     }
 
     /* Open a report. errors collects what the browser complains about, requests what it loads. */
-    async open(name, { hash = '', width = 1400, height = 900, touch = false } = {}) {
-        const page = await this.browser.newPage();
+    async open(name, { hash = '', width = 1400, height = 900, touch = false, firefox = false } = {}) {
+        const page = await (firefox ? await this.startFirefox() : this.browser).newPage();
         page.errors = [];
         page.requests = [];
         page.on('console', (message) => page.errors.push(message.text()));
         page.on('pageerror', (error) => page.errors.push(error.message));
         page.on('request', (request) => page.requests.push(request.url()));
         await page.setViewport({ width, height, hasTouch: touch });
-        page.client = await page.createCDPSession();
-        /* The time of the page's thread: another program's work does not count. */
-        await page.client.send('Performance.enable', { timeDomain: 'threadTicks' });
+        if (!firefox) {
+            page.client = await page.createCDPSession();
+            /* The time of the page's thread: another program's work does not count. */
+            await page.client.send('Performance.enable', { timeDomain: 'threadTicks' });
+        }
         await page.goto(`file://${join(this.folder, name)}${hash}`);
         await page.waitForSelector('[data-state]', { timeout: 60000 });
         this.pages.push(page);
@@ -112,6 +124,12 @@ export async function shows(page, selector, pattern) {
 export async function press(page, ...keys) {
     for (const key of keys)
         await page.keyboard.press(key);
+}
+
+/* Runs in the page: whether nothing covers the element, and it is in the window. */
+export function isInView(element) {
+    const { x, y, width, height } = element.getBoundingClientRect();
+    return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
 }
 
 /* Every line that a command has printed is visible in the page. */

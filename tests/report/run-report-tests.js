@@ -3,8 +3,10 @@
  * it in a folder with the viewer's files and their packages. */
 import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
+import { figureChecks } from './figure_checks.js';
 import { matrixChecks } from './matrix_checks.js';
 import { programChecks } from './program_checks.js';
+import { reachChecks } from './reach_checks.js';
 import { checks, prepare } from './report_checks.js';
 import { Reports } from './report_pages.js';
 import { siteChecks } from './site_checks.js';
@@ -30,7 +32,7 @@ try {
     await reports.start();
     prepare(reports);
     const all = { ...tools, ...checks, ...programChecks, ...matrixChecks, ...viewChecks,
-        ...siteChecks };
+        ...figureChecks, ...reachChecks, ...siteChecks };
     for (const [name, check] of Object.entries(all)) {
         if (wanted.length && !wanted.some((word) => name.includes(word)))
             continue;

@@ -29,9 +29,9 @@ sleep 9999;
 /* Both nodes say a word, at a time that the scenario chooses. */
 const SPEAKER = 'sleep(config[me]) print("hello") leading(me == "n1") sleep(99999)';
 
-async function openLease(reports, hash = '') {
+export async function openLease(reports, hash = '', options = {}) {
     reports.once('lease.html', { 'lease.yaml': LEASE }, 'run', 'lease.yaml');
-    return reports.open('lease.html', { hash, width: 1280, height: 800 });
+    return reports.open('lease.html', { hash, width: 1280, height: 800, ...options });
 }
 
 async function openHang(reports, hash = '') {
@@ -43,7 +43,7 @@ async function openHang(reports, hash = '') {
 }
 
 /* Thirteen scenarios, so that the list has a filter. Returns what the command has printed. */
-function makeSuite(reports) {
+export function makeSuite(reports) {
     const scenario = (more) => `{version: 2, seeds: 1, duration: 30s, ${more}}`;
     const files = Object.fromEntries(Array.from({ length: 10 }, (_, i) =>
         [`all/calm-${i}.yaml`, scenario('cluster: {nodes: 1}')]));
@@ -78,7 +78,7 @@ async function clickLane(page, name, seconds) {
                            box.y + y);
 }
 
-async function reopen(reports, page, options) {
+export async function reopen(reports, page, options) {
     await new Promise((resolve) => { setTimeout(resolve, 400); });
     const [file, hash] = page.url().split('/').at(-1).split('#');
     return reports.open(file, { hash: `#${hash}`, ...options });
@@ -121,8 +121,7 @@ export const viewChecks = {
         await shows(page, '.details', /Store at[^]*leader record: n3/);
         await shows(page, '.steps li:last-child', new RegExp(`${expiry} s\\s+the lease of n3 exp`));
         await page.click('.steps li:last-child button');
-        await shows(page, '.details h3', /^Store at 50\./);
-        assert.doesNotMatch(await textOf(page, '.details'), /leader record:/);
+        await shows(page, '.details', /expires[^]*Until now: leader record: n3/);
     },
 
     async 'view: Failure takes the list of events to the failure'(reports) {
