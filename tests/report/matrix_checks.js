@@ -103,7 +103,7 @@ export const matrixChecks = {
         await page.keyboard.press('ArrowLeft');
         await shows(page, STATUS, /no_reply: off/);
         await page.keyboard.press('ArrowUp');
-        await shows(page, STATUS, /^no_reply\nThe reply never comes/);
+        await shows(page, STATUS, /^no_reply\nThe connection falls silent/);
         await page.keyboard.down('Shift');
         await page.keyboard.press('Tab');
         await page.keyboard.up('Shift');
