@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A claim is a work item whose run tells a waiting caller to start its job (docs/musterd/singleton-services.md).
- * The run fails if the caller has left. A claim is not idempotent, and unlike other items
+/* A claim is a work item whose run tells a waiting caller to start its job (see
+ * docs/musterd/singleton-services.md). The run fails if the caller has left. A claim is not
+ * idempotent, and unlike other items
  *   - it is assigned to its submitter, healthy or not, and never offered again;
  *   - it runs even if its member is busy with other items, since its rivals wait for it;
  *   - it runs in dry run, because the job is its caller's and no action of the member;

@@ -135,7 +135,8 @@ class Links(unittest.TestCase):
                 found = re.findall(r"(docs/[\w/-]+\.(?:md|yaml|json|png))(?:#([\w-]+))?",
                                    re.sub(r"https?://\S+", "", file.read()))
             references += [(name, *link) for link in found]
-        self.assertIn(("docs/monitoring/alerts.yaml", "docs/musterd/musterctl.md", "musternoleader"),
+        self.assertIn(("docs/monitoring/alerts.yaml", "docs/musterd/musterctl.md",
+                       "musternoleader"),
                       references)
         self.assert_resolve(references)
 

@@ -54,6 +54,7 @@ class Reference(unittest.TestCase):
                           visible(''.join(text for entry, text in self.entries if entry == name)))
 
     def test_the_manual_names_only_installed_headers(self):
-        named = re.findall(r'`([\w/]+\.h)`', (ROOT / 'docs/reference/installation.md').read_text('utf-8'))
+        page = (ROOT / 'docs/reference/installation.md').read_text('utf-8')
+        named = re.findall(r'`([\w/]+\.h)`', page)
         self.assertIn('sim/process.h', named)
         self.assertEqual(set(named) - set(HEADERS), set())
