@@ -41,19 +41,20 @@ struct scan {
 #define ADD(t, array, count)                                                                       \
     grow((t)->memory, (void **)&(t)->array, &(t)->count, sizeof *(t)->array)
 
-/* Begin a span whose end is not known yet. */
-static size_t open_span(struct scan *f, enum muster_span_kind kind, uint32_t lane,
-                        const struct muster_record *r, const char *words)
-{
-    add_span(f->t, kind, lane, r->time, MUSTER_NEVER, r->number - 1, words);
-    return f->t->story->span_count - 1;
-}
-
 static void close_span(struct scan *f, size_t *span, muster_time at)
 {
     if (*span != NONE)
         f->t->story->span[*span].to = at;
     *span = NONE;
+}
+
+/* Begin a span whose end is not known yet, in place of any that is open in `span`. */
+static void open_span(struct scan *f, size_t *span, enum muster_span_kind kind, uint32_t lane,
+                      const struct muster_record *r, const char *words)
+{
+    close_span(f, span, r->time);
+    add_span(f->t, kind, lane, r->time, MUSTER_NEVER, r->number - 1, words);
+    *span = f->t->story->span_count - 1;
 }
 
 /* ---- faults ---- */
@@ -209,10 +210,9 @@ static void follow_renewals(struct scan *f, size_t before)
 static void on_started(struct scan *f, const struct muster_record *r)
 {
     struct member *m = &f->member[r->process];
-    close_span(f, &m->up, r->time);
     close_span(f, &m->down, r->time);
     end_lead(f, r->process, r->time, r->number - 1);
-    m->up = open_span(f, MUSTER_SPAN_UP, MUSTER_LANE_OF_MEMBER(r->process), r, "up");
+    open_span(f, &m->up, MUSTER_SPAN_UP, MUSTER_LANE_OF_MEMBER(r->process), r, "up");
     f->t->up_since[r->process] = r->time;
 }
 
@@ -235,7 +235,7 @@ static void on_gone(struct scan *f, const struct muster_record *r, const char *w
     close_span(f, &m->stalled, r->time);
     close_span(f, &m->ill, r->time);
     end_lead(f, r->process, r->time, r->number - 1);
-    m->down = open_span(f, MUSTER_SPAN_DOWN, MUSTER_LANE_OF_MEMBER(r->process), r, words);
+    open_span(f, &m->down, MUSTER_SPAN_DOWN, MUSTER_LANE_OF_MEMBER(r->process), r, words);
     f->t->up_since[r->process] = MUSTER_NEVER;
 }
 
@@ -253,8 +253,8 @@ static void on_stall(struct scan *f, const struct muster_record *r)
     on_struck(f, r);
     close_span(f, &m->stalled, r->time);
     if (r->kind == MUSTER_EVENT_THREAD_STALLED)
-        m->stalled = open_span(f, MUSTER_SPAN_SLOW, MUSTER_LANE_OF_MEMBER(r->process), r,
-                               "a thread is stalled");
+        open_span(f, &m->stalled, MUSTER_SPAN_SLOW, MUSTER_LANE_OF_MEMBER(r->process), r,
+                  "a thread is stalled");
 }
 
 static void on_health(struct scan *f, const struct muster_record *r)
@@ -266,7 +266,7 @@ static void on_health(struct scan *f, const struct muster_record *r)
     const char *words = "unhealthy";
     if (r->health.failed > 0 && r->health.failed != MUSTER_COUNT_UNKNOWN)
         words = tell(f->t, "%llu components failed", (unsigned long long)r->health.failed);
-    m->ill = open_span(f, MUSTER_SPAN_ILL, MUSTER_LANE_OF_MEMBER(r->process), r, words);
+    open_span(f, &m->ill, MUSTER_SPAN_ILL, MUSTER_LANE_OF_MEMBER(r->process), r, words);
 }
 
 /* ---- the store ---- */
@@ -288,12 +288,11 @@ static void on_store(struct scan *f, const struct muster_record *r)
     f->store_crashes += crash && f->store_fault_at != r->cause; /* one record for each master */
     f->store_fault_at = r->cause;
     if (crash && f->store_down == NONE)
-        f->store_down = open_span(f, MUSTER_SPAN_STORE_DOWN, MUSTER_LANE_STORE, r, "down");
+        open_span(f, &f->store_down, MUSTER_SPAN_STORE_DOWN, MUSTER_LANE_STORE, r, "down");
     if (strcmp(what, "answer") == 0 || strcmp(what, "slow") == 0) {
         bool slow = what[0] == 's';
-        close_span(f, &f->store_trouble, r->time);
-        f->store_trouble = open_span(f, slow ? MUSTER_SPAN_STORE_SLOW : MUSTER_SPAN_STORE_ERRORS,
-                                     MUSTER_LANE_STORE, r, slow ? "slow" : fault_words(f->t, x));
+        open_span(f, &f->store_trouble, slow ? MUSTER_SPAN_STORE_SLOW : MUSTER_SPAN_STORE_ERRORS,
+                  MUSTER_LANE_STORE, r, slow ? "slow" : fault_words(f->t, x));
     }
     const bool empty = r->store.counted && r->store.keys == 0;
     if (crash) {
@@ -301,8 +300,7 @@ static void on_store(struct scan *f, const struct muster_record *r)
         close_span(f, &f->store_knows, r->time);
     } else if (empty) {
         close_span(f, &f->store_knows, r->time);
-        close_span(f, &f->store_empty, r->time);
-        f->store_empty = open_span(f, MUSTER_SPAN_STORE_EMPTY, MUSTER_LANE_STORE, r, "empty");
+        open_span(f, &f->store_empty, MUSTER_SPAN_STORE_EMPTY, MUSTER_LANE_STORE, r, "empty");
     } else if (comes_back) {
         close_span(f, &f->store_knows, r->time); /* what it kept is seen at the next election */
     }
@@ -319,7 +317,7 @@ static void on_ended(struct scan *f, const struct muster_record *r)
         --f->store_crashes == 0) {
         close_span(f, &f->store_down, r->time);
         if (f->comes_back_empty)
-            f->store_empty = open_span(f, MUSTER_SPAN_STORE_EMPTY, MUSTER_LANE_STORE, r, "empty");
+            open_span(f, &f->store_empty, MUSTER_SPAN_STORE_EMPTY, MUSTER_LANE_STORE, r, "empty");
     } else if (is_store_fault(x, "answer") || is_store_fault(x, "slow")) {
         close_span(f, &f->store_trouble, r->time);
     }
@@ -345,8 +343,8 @@ static void on_named(struct scan *f, const struct muster_record *r)
 {
     close_span(f, &f->store_knows, r->time);
     if (r->kind == MUSTER_EVENT_NOTE + MUSTER_NOTE_ACQUIRED)
-        f->store_knows = open_span(f, MUSTER_SPAN_STORE_KNOWS, MUSTER_LANE_STORE, r,
-                                   member_name(f->t, r->process));
+        open_span(f, &f->store_knows, MUSTER_SPAN_STORE_KNOWS, MUSTER_LANE_STORE, r,
+                  member_name(f->t, r->process));
 }
 
 /* ---- actions ---- */
@@ -476,7 +474,7 @@ static void on_world_event(struct scan *f, const struct muster_record *r)
         break;
     case MUSTER_EVENT_PAUSE:
         if (m)
-            m->paused = open_span(f, MUSTER_SPAN_PAUSED, lane, r, "paused");
+            open_span(f, &m->paused, MUSTER_SPAN_PAUSED, lane, r, "paused");
         break;
     case MUSTER_EVENT_RESUME:
         if (m)
@@ -486,7 +484,7 @@ static void on_world_event(struct scan *f, const struct muster_record *r)
         if (m)
             close_span(f, &m->slow, r->time);
         if (m && r->slow.delay > 0)
-            m->slow = open_span(f, MUSTER_SPAN_SLOW, lane, r, "slow");
+            open_span(f, &m->slow, MUSTER_SPAN_SLOW, lane, r, "slow");
         break;
     case MUSTER_EVENT_THREAD_STALLED:
     case MUSTER_EVENT_THREAD_RESUMED:
