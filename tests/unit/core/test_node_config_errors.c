@@ -69,7 +69,7 @@ TEST(type_without_a_policy_is_warned_of_when_one_is_near)
     TAKES(CHAIN("{action: safe_mode, condition: payload_subsystem_fault or xx_fault}"),
           "4:67: warning: no policy is for 'xx_fault', did you mean 'x_fault'?");
     TAKES("recovery_policies:\n  power_fault:\n    escalation_chain:\n"
-          "      - {action: safe_mode, condition: step > 1 and powr_fault}\n",
+          "      - {action: safe_mode, condition: step < 2 and powr_fault}\n",
           "4:53: warning: no policy is for 'powr_fault', did you mean 'power_fault'?");
 }
 
