@@ -78,7 +78,8 @@ class Campaigns(Case):
             said = self.fuzz(0, "--known", known, "--fail-fast", "-o", "none").stdout
             self.assertRegex(said, r"(?s)calm +[1-9]\d* times  known: .*20 runs")
             self.assertEqual(os.listdir(self.path("none")), [])
-            self.fuzz(0, "--known", path, bug=f"{PAUSE} or {CRASH}")
+            self.assertIn("only after its own kinds of fault",
+                          self.fuzz(1, "--known", path, bug=f"{PAUSE} or {CRASH}").stdout)
             self.assertIn("now passes", self.fuzz(1, "--known", path, bug=CRASH).stderr)
             self.assertNotIn("not used",
                              self.fuzz(1, "--known", path, message="something else").stdout)

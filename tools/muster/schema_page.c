@@ -301,7 +301,8 @@ static void print_scenario(struct page *p)
         "`any` (one, random), "
         "`minority`, `majority` (of the last partition), `subject` (of the action that fires the "
         "entry, or else of the latest one), `busiest` and `standby` (in a "
-        "[deployment](deployments.md#events-and-checks)), a name given by `as`, or a list of "
+        "[deployment](../musterd/simulated-members.md#events-and-checks)), a name given by `as`, "
+        "or a list of "
         "these |\n",
         p->out);
     print_rows(p, muster_scenario_fields, NULL);

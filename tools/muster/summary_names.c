@@ -18,10 +18,10 @@ const struct muster_summary_name muster_summary_names[] = {
      "The scenario's `expect_failure` names a property that must fail, but it did not. If you "
      "have fixed the bug, remove the key. If only some seeds fail, write it as in "
      "`expect_failure: {one_leader: sometimes}`."},
-    {"strict", "verdict", "exit-codes",
+    {"strict", "verdict", "troubleshooting",
      "There was a warning, and `--strict` or the scenario's `strict: true` makes that a failure. "
      "The message quotes the warning; fix its cause."},
-    {"checks", "verdict", "exit-codes",
+    {"checks", "verdict", "troubleshooting",
      "No run violated a property, but all runs together show that a check which the scenario "
      "relies on could not run or cannot fail. The message says which check that is, and what to "
      "change."},
@@ -52,12 +52,12 @@ const struct muster_summary_name muster_summary_names[] = {
     {"events_max", "verdict", "limits",
      "The run had more events than the scenario's `events_max` allows. Look for a loop of "
      "messages or timers, or raise the limit."},
-    {"counter_names", "verdict", "c-api",
+    {"counter_names", "verdict", "c-libraries",
      "A C process has used a counter that its `counter_names` does not list. Add the name."},
-    {"machine", "error", "exit-codes",
+    {"machine", "error", "troubleshooting",
      "Your machine lacked something, such as memory, descriptors or space in $TMPDIR. The run "
      "has no verdict. Fix what the message names, and run the command again."},
-    {"worker", "error", "exit-codes",
+    {"worker", "error", "troubleshooting",
      "Something outside muster, such as the OOM killer, has killed the process that was "
      "executing the run. The run has no verdict."},
     {"supervisor", "error", "troubleshooting",
@@ -66,7 +66,7 @@ const struct muster_summary_name muster_summary_names[] = {
     {"memory", "error", "limits",
      "The scenario needs more memory than the simulator has for one run. Use fewer nodes, or "
      "give each less memory."},
-    {"trace", "error", "exit-codes",
+    {"trace", "error", "troubleshooting",
      "muster could not create or write the file for the run's trace. Check the directory and its "
      "free space."},
     {"collect", "error", "cli",

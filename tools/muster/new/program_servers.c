@@ -278,8 +278,8 @@ static void report_store(struct program_draft *d)
         if (kind->replaces_store && !remedy[0] && !draft_find_bin(d, draft_installed_kind(d, kind)))
             remedy = TEXT(d, ". For a real one, install %s", kind->install);
     draft_note(d, TEXT(d, "app uses muster's simulated Redis, which $REDIS_URL names. It gets "
-                          "faults too, under the name 'store': see `muster docs "
-                          "redis-fault-injection`%s", remedy));
+                          "faults too, under the name 'store': see `muster docs faults`%s",
+                       remedy));
 }
 
 void draft_report_servers(struct program_draft *d, const struct trial *t)
