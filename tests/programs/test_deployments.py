@@ -125,7 +125,7 @@ def test_a_read_that_fails_after_lost_disks_raises_no_doubt(project):
     new(project, IDLE, '--write', 'GET http://a:3000/put/$ID', '--read',
         'curl -fs a:3000/list | grep item', *SERVER)
     output = project.passes('fuzz', variant(project, fuzz={'faults': ['slow']}), '--runs', 1, '-v')
-    assert 'not seen it fail' not in output and 'not tested by erasing all disks' in output
+    assert 'not seen it fail' not in output and 'could not run when muster erased' in output
 
 
 @pytest.mark.parametrize('sync, status', [('always', 0), ('everysec', 1)])

@@ -231,7 +231,7 @@ static void print_drills(const struct muster_fuzz_command *c, uint32_t frame,
         const bool is_drill = muster_row_has_drills(m->row[cell->row].kind);
         count += is_drill;
         passed += is_drill && cell->state == MUSTER_CELL_PASSED;
-        waiting += is_drill && cell->state < MUSTER_CELL_OFF;
+        waiting += is_drill && cell->state <= MUSTER_CELL_OFF;
     }
     if (count > 0)
         muster_inert_printf(stdout,
