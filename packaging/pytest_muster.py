@@ -26,7 +26,7 @@ ALL_KEYS = {*KEYS, "name", "description", "defends", "tags", "origin", "env", "p
             "network", "clocks", "store", "disk", "health", "targets", "schedule", "luck",
             "recovery", "strict", "assumptions", "expect_failure", "events_max", "trace_payloads",
             "lenient", "must_reach", "fuzz", "finding", "tolerates", "stretch", "never", "allow",
-            "recurs", "prepare", "action_on_crash"}
+            "recurs", "prepare", "action_on_crash", "decrypt"}
 OUR_PROCESS = re.compile(r"""\bprocess["']? *: *["']?(command|lua|\S+\.lua)\b""")
 OUR_VALUES = {"version": r"[12](?![\w.])",
               "duration": r"[\d.]+ ?(ns|us|µs|ms|s|min|m|h|d)(?![a-z])|\$"}
