@@ -431,7 +431,7 @@ def test_a_server_that_never_answers_is_a_default_fault(project, timeout, keys, 
     project.write('p.pl', project.read('p.pl').replace("'qq', 1,", f"'qq', {timeout},"))
     output, _, matrix = fuzz(project, 2 if state == 'failed' else 0, 14)
     assert matrix['cells']['app → db:80 GET', 'silent_server']['state'] == state
-    assert ('no_reply except on new connections' in output) == (state != 'off')
+    assert ('no_reply (on open connections)' in output) == (state != 'off')
 
 
 def test_the_summary_names_only_faults_that_are_off_in_every_row(project):

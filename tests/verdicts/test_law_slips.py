@@ -131,7 +131,7 @@ def test_a_history_must_notice_lost_disks(project, missing):
 @pytest.mark.parametrize('pair', ['write-read-unsynced-item'], indirect=True)
 def test_a_trial_waits_for_slow_final_reads(pair):
     pair.fix()
-    assert 'history noticed' in pair.passes(*FUZZ, '-v', 'scenario.yaml')
+    assert 'workload failed' in pair.passes(*FUZZ, '-v', 'scenario.yaml')
 
 
 # ---- evidence ----
