@@ -14,6 +14,7 @@
 #define TELLING   16    /* bytes from the start of a value that are masked whatever follows */
 #define CUT_MIN   200   /* bytes of data that a record may have truncated */
 #define LINE_PART 32768 /* bytes of a line that may go on in the next record */
+#define ESCAPE    6     /* bytes of the longest escape of an ASCII character */
 #define SEAM_HEAD 256   /* bytes of a packet that are read together with the end of the last one */
 
 struct needle {
@@ -23,6 +24,7 @@ struct needle {
     uint32_t number; /* from 1 */
     uint32_t rank;   /* the number of older values of this size; 0 for base64 */
     bool is_value;
+    bool has_head, has_tail; /* in base64, the character before or after it has bits of the value */
 };
 
 struct muster_redaction {
@@ -36,37 +38,50 @@ struct muster_redaction *muster_redaction_new(struct muster_memory *m)
     return muster_memory_take(m, sizeof(struct muster_redaction));
 }
 
-static bool add_needle(struct muster_redaction *r, const char *text, size_t size, bool is_value,
+/* False if it is there already. */
+static bool add_needle(struct muster_redaction *r, struct needle x, struct muster_memory *m)
+{
+    for (const struct needle *n = r->newest; n; n = n->older) {
+        if (n->size == x.size && memcmp(n->text, x.text, x.size) == 0)
+            return false;
+        x.rank += x.is_value && n->is_value && n->size == x.size;
+    }
+    const struct needle **bucket = &r->bucket[(uint8_t)*x.text];
+    x.next = *bucket;
+    x.older = r->newest;
+    x.text = muster_memory_copy(m, x.text, x.size);
+    x.number = r->newest ? r->newest->number + 1 : 1;
+    r->newest = *bucket = memcpy(muster_memory_take(m, sizeof x), &x, sizeof x);
+    return true;
+}
+
+/* The value follows the first `before` bytes. URLs and tokens use an alphabet of their own. */
+static void add_base64(struct muster_redaction *r, struct muster_bytes bytes, size_t before,
                        struct muster_memory *m)
 {
-    uint32_t rank = 0;
-    for (const struct needle *n = r->newest; n; n = n->older) {
-        if (n->size == size && memcmp(n->text, text, size) == 0)
-            return false;
-        rank += is_value && n->is_value && n->size == size;
-    }
-    const struct needle **bucket = &r->bucket[(uint8_t)*text];
-    struct needle *n = muster_memory_take(m, sizeof *n);
-    *n = (struct needle){*bucket, r->newest, muster_memory_copy(m, text, size), size,
-                         r->newest ? r->newest->number + 1 : 1, rank, is_value};
-    r->newest = *bucket = n;
-    return true;
+    const size_t begin = (8 * before + 5) / 6, size = 8 * bytes.size / 6 - begin;
+    char *text = muster_memory_copy(m, muster_base64_encode(bytes, m) + begin, size);
+    const struct needle x = {.text = text, .size = size, .has_head = before > 0,
+                             .has_tail = bytes.size % 3 > 0};
+    if (size < PART_MIN)
+        return;
+    (void)add_needle(r, x, m);
+    for (char *c = text; (c = strpbrk(c, "+/"));)
+        *c = *c == '+' ? '-' : '_';
+    (void)add_needle(r, x, m);
 }
 
 void muster_redaction_add(struct muster_redaction *r, const char *text, size_t size,
                           struct muster_memory *m)
 {
-    if (size < MUSTER_REDACTED_MIN || !add_needle(r, text, size, true, m))
+    if (size < MUSTER_REDACTED_MIN ||
+        !add_needle(r, (struct needle){.text = text, .size = size, .is_value = true}, m))
         return;
-    /* In base64 a value may begin at three positions. Its neighbors affect the outer characters. */
+    /* In base64 a value may begin at three positions. */
     uint8_t *shifted = muster_memory_take(m, size + 2);
     memcpy(shifted + 2, text, size);
-    for (size_t before = 0; before < 3; before++) {
-        const struct muster_bytes bytes = {shifted + 2 - before, before + size};
-        const size_t begin = (8 * before + 5) / 6, end = 8 * bytes.size / 6;
-        if (end - begin >= PART_MIN)
-            (void)add_needle(r, muster_base64_encode(bytes, m) + begin, end - begin, false, m);
-    }
+    for (size_t before = 0; before < 3; before++)
+        add_base64(r, (struct muster_bytes){shifted + 2 - before, before + size}, before, m);
 }
 
 bool muster_redaction_has_values(const struct muster_redaction *r)
@@ -187,14 +202,33 @@ static void hide(struct masking *x, struct view v, size_t begin, size_t end, cha
     memset(x->copy + from, mask, (size_t)(to - from));
 }
 
+/* The bytes of the character at an offset, which may be escaped. */
+static size_t size_at(struct view v, size_t at)
+{
+    const size_t escaped = muster_escape_read(v.text + at, v.size - at).size;
+    return escaped > 0 ? escaped : 1;
+}
+
+/* The same for the character before an offset. */
+static size_t size_before(struct view v, size_t at)
+{
+    size_t size = at < ESCAPE ? at : ESCAPE;
+    while (size > 1 && size_at(v, at - size) != size)
+        size--;
+    return size;
+}
+
 static void hide_match(struct masking *x, struct view v, size_t at, struct match found)
 {
     size_t end = at + found.size;
     const bool is_whole = found.matched == found.needle->size;
-    if (end == v.size && !is_whole && found.matched > x->open.matched) {
+    const bool has_tail = is_whole && found.needle->has_tail;
+    if (end == v.size && (!is_whole || has_tail) && found.matched > x->open.matched) {
         x->open.needle = found.needle->number;
         x->open.matched = (uint32_t)found.matched;
     }
+    if (has_tail && end < v.size)
+        end += size_at(v, end);
     while (!is_whole && end < v.size && (v.text[end] & 0xc0) == 0x80)
         end++; /* the rest of a character */
     hide(x, v, at, end, '*');
@@ -220,6 +254,8 @@ static void mask(struct masking *x, struct view v, size_t starts)
         const char *at = v.text + i;
         if (r->bucket[(uint8_t)*at] || muster_may_begin_escape(*at)) {
             const struct match found = find_secret(r, at, v.size - i, x->at_end);
+            if (found.needle && found.needle->has_head)
+                hide(x, v, i - size_before(v, i), i, '*');
             if (found.needle)
                 hide_match(x, v, i, found);
         }
@@ -295,7 +331,7 @@ static void mask_rest(struct masking *x, struct muster_open_secret open, size_t 
     const struct needle *n = open.needle ? x->redaction->newest : NULL;
     while (n && n->number != open.needle)
         n = n->older;
-    if (n && open.matched < n->size)
+    if (n && open.matched <= n->size)
         hide_match(x, v, from,
                    compare((struct match){n, open.matched}, v.text + from, v.size - from));
     if (kind != MUSTER_LOGIN_NONE)

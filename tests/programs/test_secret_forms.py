@@ -32,10 +32,22 @@ def test_every_spelling_of_a_value_is_masked(project):
              json.dumps(VALUE)[1:-1], json.dumps(VALUE, ensure_ascii=False)[1:-1],
              json.dumps(VALUE)[1:-1].replace('/', '\\/'),
              ''.join(f'%{byte:02x}' for byte in VALUE.encode())]
-    encoded = [base64.b64encode(f'{user}:{VALUE}'.encode()).decode() for user in ('a', 'ab', 'abc')]
-    lines = printed(project, [f'<{form}>' for form in forms] + encoded, {'env': {'DB_PASS': VALUE}})
-    assert lines[:-3] == [f"<{'*' * len(form.encode())}>" for form in forms]
-    assert all(re.fullmatch(r'.{,6}\*{28,}.{,3}', line) for line in lines[-3:])
+    lines = printed(project, [f'<{form}>' for form in forms], {'env': {'DB_PASS': VALUE}})
+    assert lines == [f"<{'*' * len(form.encode())}>" for form in forms]
+
+
+@pytest.mark.parametrize('encode, spell', [
+    (base64.b64encode, str), (base64.urlsafe_b64encode, str),
+    (base64.b64encode, lambda text: urllib.parse.quote(text, safe='*'))])
+def test_base64_shows_no_bit_of_a_value(project, encode, spell):
+    value, lines, masked = 'é>>>???~~~Zq81?', [], []
+    for before in b'user:', b'user:\xff', b'user:\xff\xff', b'user:\xff\xff\xff':
+        for after in b'', b'\xff and more':
+            text = encode(before + value.encode() + after).decode()
+            begin, end = 8 * len(before) // 6, -(-8 * (len(before) + len(value.encode())) // 6)
+            lines.append(spell(text))
+            masked.append(spell(text[:begin] + '*' * len(spell(text[begin:end])) + text[end:]))
+    assert printed(project, lines, {'env': {'DB_PASS': value}}) == masked
 
 
 def test_logins_that_no_variable_has_are_masked(project):
