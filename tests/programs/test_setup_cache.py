@@ -187,6 +187,16 @@ def test_a_lost_disk_gets_another_identity(project):
     assert first != second and len(recordings(project)) == 2
 
 
+def test_a_setup_after_a_lost_disk_waits_until_its_dependency_is_ready_again(project):
+    listens = 'sleep 1; exec perl -MIO::Socket::INET -e "$0"'
+    program = '$s = IO::Socket::INET->new(LocalPort => 80, Listen => 9) or die; sleep 99'
+    write(project, 'bash -c ": </dev/tcp/db/80"; echo migrated >$MUSTER_STATE/data',
+          group={'after': ['db']},
+          others={'db': {'run': ['sh', '-c', listens, program], 'ready': {'port': 80}}},
+          timeline=[{'at': '2s', 'crash': ['app', 'db'], 'disk': 'lost', 'for': '100ms'}])
+    assert logs(project).count('migrated') == 2
+
+
 def test_a_setup_after_a_move_sees_the_new_address(project):
     write(project, 'echo $MUSTER_ADDRESS >$MUSTER_STATE/data', timeline=[
         {'at': '1s', 'crash': 'app', 'disk': 'lost', 'for': '1s', 'address': 'new'}])

@@ -18,19 +18,22 @@ static bool has_started(const struct native_node *n)
     return n->started_up && n->started_up <= native_now();
 }
 
-static bool is_ready(const struct native_node *n)
+/* A program must cope with an outage at a restart. A setup, such as a migration, gets one try. */
+static bool is_ready_for(const struct native_node *n, const struct native_node *other)
 {
-    return n->was_ready && (n->started_up || !n->config->post_start);
+    const bool sets_up = n->config->setup.word[0] && !n->is_set_up;
+    return (sets_up ? other->now.is_ready : other->was_ready) &&
+           (other->started_up || !other->config->post_start);
 }
 
 static bool waits_for(const struct native_node *n, const struct native_node *other,
                       const char *group)
 {
     if (!n->config->after)
-        return n->config->group == n->run->scenario->group_count && !is_ready(other);
+        return n->config->group == n->run->scenario->group_count && !is_ready_for(n, other);
     for (const struct muster_doc *item = n->config->after->first; item; item = item->next)
         if (strcmp(muster_service_awaited(item)->text, group) == 0 &&
-            !(item->text ? is_ready(other) : has_started(other)))
+            !(item->text ? is_ready_for(n, other) : has_started(other)))
             return true;
     return false;
 }
