@@ -283,9 +283,8 @@ void muster_check_trials_see_finding(struct muster_check_tally *tally, const cha
 static void report_history(struct trials *x)
 {
     const enum muster_failure_cause cause = x->seen[TRIAL_WIPE]->cause;
-    const bool has_read = x->seen[TRIAL_WIPE]->has_read || x->seen[TRIAL_DOWN]->has_read;
     /* Unlike a client program, a `read` cannot answer `fail`: if it never succeeds, runs fail. */
-    if (cause == MUSTER_CAUSE_NONE && (has_read || !x->s->workload->write))
+    if (cause == MUSTER_CAUSE_NONE && (x->seen[TRIAL_WIPE]->has_read || !x->s->workload->write))
         doubt_history(x->notes, false);
     else
         muster_goals_remark(x->notes, MUSTER_GOAL_DETAIL, false,

@@ -134,6 +134,18 @@ def test_a_trial_waits_for_slow_final_reads(pair):
     assert 'workload failed' in pair.passes(*FUZZ, '-v', 'scenario.yaml')
 
 
+@pytest.mark.parametrize('pair', ['write-read-unsynced-item'], indirect=True)
+def test_a_check_that_cannot_read_after_the_loss_has_not_passed(pair):
+    pair.fix()
+    pair.write('s.yaml', {
+        'version': 2, 'include': ['scenario.yaml'], 'clocks': {'date': '2030-01-01'},
+        'cluster': {'groups': {'app': {'setup': ['sh', '-c', 'test $(date +%M%S) -lt 2']}}},
+        'finally': [{'on': 'client', 'run': ['perl', 'note_files.pl', 'ask', 'put', 'x']}],
+        'fuzz': {'often': ['pause'], 'without': ['others']}})
+    assert 'workload could not run when muster erased' in pair.passes(
+        'fuzz', '--runs', 1, '-v', 's.yaml')
+
+
 # ---- evidence ----
 
 @pytest.mark.parametrize('command, status, text', [
