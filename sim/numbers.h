@@ -23,7 +23,7 @@ extern "C" {
       "total time without a leader after the first election; the whole run if nobody ever leads")  \
     X(LEADERLESS_LONGEST, "leaderless_longest", true, "  the longest time",                        \
       "longest continuous part of `leaderless`")                                                   \
-    X(RECOVERY_LONGEST, "recovery_longest", true, "from a fault to its recovery",                  \
+    X(RECOVERY_LONGEST, "recovery_longest", true, "unhealthy without recovery",                    \
       "longest time from a member turning unhealthy until it is healthy, an action for it "        \
       "succeeds, or the run ends")                                                                 \
     X(ELECTIONS, "elections", false, "elections",                                                  \

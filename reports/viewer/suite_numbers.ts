@@ -16,7 +16,7 @@ const WORDS: Record<string, string> = {
     first_leader_ns: 'until the first leader',
     leaderless_ns: 'without a leader, in all',
     leaderless_longest_ns: 'without a leader, longest',
-    recovery_longest_ns: 'from a fault to its recovery',
+    recovery_longest_ns: 'unhealthy without recovery',
     handovers: 'hand-overs',
     recoveries: 'recoveries started',
     held_back: 'recoveries held back',

@@ -70,7 +70,7 @@ export const figureChecks = {
         const times = runs.filter((run) => run.verdict === 'passed')
             .map((run) => run.numbers.recovery_longest_ns).sort((a, b) => a - b);
         assert.ok(times.length > 2 && times.length < 10, 'most runs must fail');
-        assert.equal(await row('from a fault to its recovery'),
+        assert.equal(await row('unhealthy without recovery'),
                      `${Math.floor(times[(times.length - 1) >> 1] / 1e8) / 10} s`);
         assert.equal(await row('recoveries started'), '1');
         for (const text of [printed, await textOf(page, 'caption')])
@@ -84,7 +84,7 @@ export const figureChecks = {
         const healthy = JSON.parse(reports.parts('rare-fault.html').report).suite[0].runs
             .filter((run) => !run.numbers.recovery_longest_ns).length;
         assert.ok(healthy > 10 && healthy < 20, 'most runs must have no fault');
-        assert.ok(parseFloat(await row('from a fault to its recovery')) > 0);
+        assert.ok(parseFloat(await row('unhealthy without recovery')) > 0);
         assert.equal(await row('recoveries started'), '0');
         for (const text of [printed, await textOf(page, 'caption')])
             assert.match(text, new RegExp(`leave out ${healthy} runs in which no member was`));
