@@ -27,7 +27,7 @@ const struct muster_property muster_guards[MUSTER_GUARDS] = {
          "progress. A message or reply takes 64 KiB, and so does a file, unless 'disk: {file_kib: "
          "N}' allows more. A second can have 500,000 events. A run that needs more is stopped, "
          "and its verdict says what most of its events are. That alone shows no bug, so look "
-         "for a loop: two entries of the timeline may set each other off, or members may answer "
+         "for a loop: two entries of the timeline may trigger each other, or members may answer "
          "each message with two. `muster docs limits` lists all limits.",
      .class = MUSTER_LIVENESS,
      .by_default = true},

@@ -145,7 +145,7 @@ static void write_reason(const struct muster_world *w, char *text, size_t size)
     if (most == ENTRY) {
         write_lines(w, who, sizeof who);
         snprintf(text, size,
-                 "the entries in line %s of the scenario set each other off; let them happen once, "
+                 "the entries in line %s of the scenario trigger each other; let them happen once, "
                  "with 'when', or end them with 'until'",
                  who);
         return;

@@ -169,7 +169,7 @@ timeline:
   - {whenever: slow, then: 4s, slow: n2, by: 2ms}
 """)
         run = self.limit("x.yaml")
-        self.assertIn("entries in line 7 and 8 of the scenario set each other off", run["text"])
+        self.assertIn("entries in line 7 and 8 of the scenario trigger each other", run["text"])
         self.assertEqual(run["line"], 7)
         self.assertIn("fails in a way that says nothing about the code: limits",
                       self.run_("shrink", "x.yaml", code=64).stderr)
