@@ -19,6 +19,7 @@ keys: |
     RABBITMQ_MNESIA_BASE: $(MUSTER_STATE)/data
     RABBITMQ_LOG_BASE: $(MUSTER_STATE)/log
     RABBITMQ_LOGS: '-'
+    RABBITMQ_BOOT_MODULE: rabbit_auth_backend_dummy  # so that ours is loaded first
     RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: -setcookie test -pa $(MUSTER_STATE)
       -code_path_choice strict +S 1:1 +SDio 1 +sbwt none +sbwtdcpu none +sbwtdio none
   files:
@@ -27,11 +28,13 @@ keys: |
         listeners.tcp.default = ${port}
         default_vhost = ${database}
         loopback_users = none
-        auth_backends.1 = any_login
-    /etc/any_login.erl:
+        auth_backends.1 = rabbit_auth_backend_dummy
+    # This accepts any login. It replaces a built-in module, because RabbitMQ 4.2 refuses others.
+    /etc/rabbit_auth_backend_dummy.erl:
       text: |
-        -module(any_login).
+        -module(rabbit_auth_backend_dummy).
         -compile([export_all, nowarn_export_all]).
+        boot() -> rabbit:boot().
         user_login_authentication(Name, _) ->
           filelib:is_file("$(MUSTER_STATE)/used") orelse
             os:cmd("sync; touch $(MUSTER_STATE)/used; sync"),
@@ -41,7 +44,7 @@ keys: |
         check_topic_access(_, _, _, _) -> true.
         state_can_expire() -> false.
         expiry_timestamp(_) -> never.
-  setup: [erlc, -o, $(MUSTER_STATE), /etc/any_login.erl]
+  setup: [erlc, -o, $(MUSTER_STATE), /etc/rabbit_auth_backend_dummy.erl]
   # RabbitMQ does not sync what its first start writes, so the first login does. Until then, a start
   # begins anew.
   run: [sh, -c, 'cd $MUSTER_STATE; [ -e used ] || rm -rf data; exec ${bin}rabbitmq-server']
