@@ -187,6 +187,19 @@ def test_nodes_load_an_env_file_with_their_own_values(project, directory, is_lin
     assert KEY in real.read_text()
 
 
+@pytest.mark.parametrize('query, kept, dropped', [
+    ('w=1&journal=false', '?w=1&journal=false', 0),
+    (f'sig={KEY}&w=majority&pin=1234&wtimeoutMS=5000#{KEY}', '?w=majority&wtimeoutMS=5000', 2),
+    (f'{KEY}==&{KEY}=&&{KEY}', '', 3)])
+def test_a_placeholder_keeps_the_harmless_options_of_a_url(project, query, kept, dropped):
+    project.write('.env', f'DB="db://u:{KEY}@localhost:7070/parcels?{query}"\n')
+    project.write('Procfile', 'worker: echo "got ${DB#*@}."; sleep 999\n')
+    output = project.passes('new')
+    assert list(printed(project, 'scenario.yaml').values()) == [f'localhost:7070/placeholder{kept}']
+    assert re.findall(r'lacks (\d) of the options', output) == [str(dropped)] * (dropped > 0)
+    assert_no_leak(project, output)
+
+
 @pytest.mark.parametrize('path', ['scenario.yaml', 'tests/scenario.yaml'])
 def test_a_program_keeps_its_env_file_but_no_output_has_it(project, path):
     project.write('tests/marker', '')

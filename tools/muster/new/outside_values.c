@@ -4,6 +4,7 @@
 
 #include "config/yaml/path_beside.h"
 #include "sim/os/external_tool.h"
+#include "sim/scenario/stored/credentials.h"
 
 #include <arpa/inet.h>
 #include <string.h>
@@ -18,7 +19,8 @@
 static const char common_words[] =
     " true false yes off none null auto always never enable enabled disable disabled require "
     "prefer trace debug info notice warn warning error fatal json text development staging "
-    "production tcp udp http https utf8 health healthz ready readyz status metrics ";
+    "production tcp udp http https utf8 health healthz ready readyz status metrics majority "
+    "primary primaryPreferred secondary secondaryPreferred nearest local linearizable snapshot ";
 
 static const char units[] = " ns us ms s m h d % k kb kib mb mib g gb gib ";
 
@@ -126,6 +128,12 @@ bool muster_new_is_harmless(const char *name, const char *value, const char *hos
     /* Without a slash, a password might be the name of a file by accident. */
     return is_version(value) || is_amount(value) || is_address_list(value, hosts) ||
            (strchr(value, '/') && access(value, F_OK) == 0);
+}
+
+bool muster_new_is_harmless_option(const char *name, const char *value)
+{
+    return !muster_names_credential(name) && (muster_new_is_harmless("", value, "") ||
+                                              (is_number(value) && strlen(value) <= AMOUNT_DIGITS));
 }
 
 size_t muster_new_scheme_size(const char *value)

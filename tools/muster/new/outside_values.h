@@ -12,6 +12,8 @@
  * harmless by their name, as is NODE_OPTIONS without a URL. hosts: the names that an address may
  * have besides localhost and IP addresses, as " a b ". */
 bool muster_new_is_harmless(const char *name, const char *value, const char *hosts);
+/* The same for an option of a URL. It may also be a short number, but no credential by its name. */
+bool muster_new_is_harmless_option(const char *name, const char *value);
 
 /* A replacement for `value` that a parser is likely to accept: a number for a number, and otherwise
  * `word`, as a URL or an absolute path if the value is one. The result lives as long as *m and

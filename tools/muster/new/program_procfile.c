@@ -43,10 +43,35 @@ static bool refuses_logins(const struct program_draft *d, const char *url)
     return false;
 }
 
-/* A URL keeps a harmless host and port, so that the trials still find the server that it names, and
- * a path as short as the number of a Redis database. */
-static const char *placeholder_for(struct program_draft *d, const char *value, const char *hosts)
+/* The harmless part of a URL's query. Options such as w=1 decide what a client is promised. */
+static const char *options_of(struct program_draft *d, const struct muster_env_variable *v)
 {
+    const char *kept = "";
+    uint32_t dropped = 0;
+    for (const char *at = v->value + strcspn(v->value, "?#"); *at && *at != '#';) {
+        const int size = (int)strcspn(++at, "&#"), name = (int)strspn(at, VARIABLE_CHARS ".-");
+        const char *option = TEXT(d, "%.*s", size, at);
+        /* A token in base64 may end with equals signs. */
+        if (name + 1 < size && option[name] == '=' && option[name + 1] != '=' &&
+            muster_new_is_harmless_option(TEXT(d, "%.*s", name, option), option + name + 1))
+            kept = TEXT(d, "%s%c%s", kept, kept[0] ? '&' : '?', option);
+        else
+            dropped += size > 0;
+        at += size;
+    }
+    if (dropped > 0)
+        draft_note(d, TEXT(d, "the placeholder of %s lacks %u of the options after its '?', which "
+                              "may be credentials; put back those that change how your program "
+                              "behaves", v->name, dropped));
+    return kept;
+}
+
+/* A URL keeps a harmless host and port, so that the trials still find the server that it names, a
+ * path as short as the number of a Redis database, and harmless options. */
+static const char *placeholder_for(struct program_draft *d, const struct muster_env_variable *v,
+                                   const char *hosts)
+{
+    const char *value = v->value;
     const int scheme = (int)muster_new_scheme_size(value);
     const char *login_end = strrchr(value, '@');
     const char *host = login_end ? login_end + 1 : value + scheme;
@@ -55,10 +80,10 @@ static const char *placeholder_for(struct program_draft *d, const char *value, c
         !muster_new_is_harmless("", TEXT(d, "%.*s%.*s", scheme, value, size, host), hosts))
         return muster_new_placeholder(value, PLACEHOLDER, &d->memory);
     const int path = host[size] == '/' ? (int)strcspn(host + size, "?#") : 0;
-    return TEXT(d, "%.*s%s%.*s%s", scheme, value,
+    return TEXT(d, "%.*s%s%.*s%s%s", scheme, value,
                 login_end && !refuses_logins(d, value) ? PLACEHOLDER ":" PLACEHOLDER "@" : "",
                 size + (path <= SHORT_PATH ? path : 0), host,
-                path <= SHORT_PATH ? "" : "/" PLACEHOLDER);
+                path <= SHORT_PATH ? "" : "/" PLACEHOLDER, options_of(d, v));
 }
 
 /* The line of the nodes' .env. Loaders differ in how they treat quotes, so it keeps the user's,
@@ -83,7 +108,7 @@ static void set_variable(struct program_draft *d, const struct muster_env_variab
     const bool is_copied = muster_new_is_harmless(v->name, v->value, hosts) &&
                            !strpbrk(v->value, "\r\n") && !strstr(v->value, "${");
     const struct muster_doc *value =
-        muster_doc_scalar(is_copied ? v->value : placeholder_for(d, v->value, hosts), true, m);
+        muster_doc_scalar(is_copied ? v->value : placeholder_for(d, v, hosts), true, m);
     d->env = muster_doc_with(d->env, v->name, value, m);
     d->placeholders = muster_doc_with(d->placeholders, v->name, is_copied ? NULL : value, m);
     const char *line = template_line(d, v, is_copied ? v->value : NULL);
