@@ -50,6 +50,7 @@ struct trail {
     char *text; /* TEXT_SIZE bytes to work in */
     struct line line[LINES_MAX + 1];
     size_t lines, left_out, steps, next_fault;
+    size_t earlier_faults; /* before the first step */
     struct muster_record last; /* step, without its data */
     const char *last_text;
     uint64_t connection[RECENT];
@@ -256,9 +257,30 @@ static const char *find_call(struct trail *x, size_t i)
     return NULL;
 }
 
+/* A reset that waits for a reply also takes what is sent on its connection in the meantime. */
+static void add_pending_resets(struct trail *x, uint64_t connection)
+{
+    const struct teller *t = x->story->teller;
+    for (size_t i = 0; i < RECENT; i++)
+        if (x->connection[i] == connection)
+            return;
+    for (const struct fault *f = t->fault; f < t->fault + x->earlier_faults; f++) {
+        const struct muster_record fired = *muster_trace_at(x->trace, f->record);
+        const struct muster_record *r =
+            fired.cause > 0 ? muster_trace_at(x->trace, fired.cause - 1) : NULL;
+        if (r && r->kind == MUSTER_EVENT_NET_SENT && r->connection == connection &&
+            strcmp(f->verb, "reset") == 0)
+            add_line(x, &fired, CRUCIAL, muster_tool_format(x->memory, "-- %s", f->words));
+    }
+}
+
 static void add_own_step(struct trail *x, const struct muster_record *r, enum rank rank,
                          const char *text, const char *data)
 {
+    if (x->steps == 0)
+        x->earlier_faults = x->next_fault;
+    if (r->kind == MUSTER_EVENT_NET_SENT)
+        add_pending_resets(x, r->connection);
     add_line(x, r, x->steps == 0 ? CRUCIAL : rank, text);
     x->last = *r;
     x->connection[x->steps % RECENT] = r->kind == MUSTER_EVENT_NET_SENT ? r->connection : 0;

@@ -220,6 +220,19 @@ def test_a_repeated_job_is_followed(project, job, name):
         'app → db', '-- the r', 'db | did', 'app → db', 'db | did']
 
 
+def test_a_way_has_the_reset_that_was_pending_on_its_connection(project):
+    app = """use IO::Socket::INET; nap(1); $s = IO::Socket::INET->new('db:81') or die;
+        print $s "PUT job6a\\n"; nap(0.1); print "sending job7a\\n"; print $s "PUT job7a\\n"; idle();"""
+    db = """use IO::Socket::INET; $l = IO::Socket::INET->new(LocalPort => 81, Listen => 9);
+        print "ready\\n"; $c = $l->accept; nap(0.5); print $c "ok\\n"; idle();"""
+    write(project, {'db': db, 'app': app},
+          timeline=[{'when': 'net.sent', 'of': 'app', 'calls': 'PUT', 'reset': 'app',
+                     'reply': 'lost'}],
+          **{'finally': [command(project, 'db', 'die "job7a is lost\\n"')]})
+    assert [line[:12] for line in way_of('job7a', project.fails('run', 's.yaml'))] == [
+        'app | sendin', '-- the reply', 'app → db: PU']
+
+
 def test_a_long_way_keeps_its_fault_and_the_retry(project):
     steps = "ask('db', \"$_ job7a\") for 'aa'..'az';"
     write(project, {'db': "serve(sub { 'ok' })",
