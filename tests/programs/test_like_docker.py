@@ -139,7 +139,7 @@ class Names(ContainerCase):
 
     def test_a_failure_names_the_stopped_container(self):
         self.convert(db=sh(WAIT), app=sh("sleep 3.5; getent hosts db"))
-        self.fails("'db' did not resolve, because its container was not running", CRASH)
+        self.fails("app could not resolve 'db': NXDOMAIN", CRASH)
 
 
 class Files(ContainerCase):

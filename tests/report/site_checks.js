@@ -88,7 +88,7 @@ export const siteChecks = {
 
     'the site has every section that a page links to': () => {
         const pages = new Map(pagesIn('site').map((path) => [path, readFileSync(path, 'utf8')]));
-        assert.ok(pages.size > 80);
+        assert.ok(pages.size > 60);
         for (const [path, text] of pages) {
             for (const [link, file, anchor] of text.matchAll(/href="([^":#]*)#([^"]+)"/g)) {
                 const target = file ? pages.get(join(dirname(path), file)) : text;

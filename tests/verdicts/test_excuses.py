@@ -72,7 +72,7 @@ def test_an_excused_input_is_saved_and_reported(project):
     said, report = fuzz(project, 0, 6, '--strict', '--junit', 'junit.xml')
     [excused] = report['excused']
     assert excused['reason'] == 'length' and report['warnings'] == []
-    assert f'excused (length); see {excused["path"]}' in said
+    assert re.search(rf'excused \(length\): .*; see {excused["path"]}', said)
     assert len(project.glob('findings/unshrunk/excused-*.yaml')) == excused['count']
     assert re.search(r'name="length".*?<skipped', project.read('junit.xml'), re.S)
     assert 'exited with status 0' in project.fails('run', excused['path'])

@@ -273,6 +273,7 @@ def test_a_repeated_hang_is_cut_short_but_a_new_one_is_not(project):
     write(project, config(env={'AGAIN': 'sleep 999'}), from_snapshot)
     seconds, texts = search(2)
     assert seconds < 300 and all(re.search(r'waited 60\d s', text) for text in texts)
+    search(2, '--known', 'findings')  # a known power failure excuses no kill
     assert search(0, '--known', 'findings')[0] < 150
     # The known finding is another scenario's, so the same symptom is new here.
     project.write('other.yaml', {'version': 2, 'name': 'other', 'include': 's.yaml'})

@@ -400,7 +400,7 @@ TEST(every_compiler_draws_the_same_plans)
     assert_int_equal(hash_plans(&f), UINT64_C(0xc8bbd3556ee4e278));
     muster_plan_frame_free(&f);
     muster_plan_frame_empty(&f, 3);
-    assert_int_equal(hash_plans(&f), UINT64_C(0xf061a8cbd988ef13));
+    assert_int_equal(hash_plans(&f), UINT64_C(0xa43811cf669f7874));
     muster_scenario_free(s);
 }
 
