@@ -205,5 +205,5 @@ func main() {
     assert 'deadlock' not in verdict(project)
     write(project, ['./main', 'cycle'], {'at': '1s', 'pause': 'n1', 'for': '1s'},
           ready={'output': 'ready'})
-    project.write('s.yaml', project.read('s.yaml') + 'recovery: true\n')
+    project.write('s.yaml', project.read('s.yaml').replace('recovery: false', 'recovery: true'))
     assert re.search(f'not ready; n1 is in a deadlock: {waiter}', verdict(project))
