@@ -72,8 +72,8 @@ def test_cells_that_would_repeat_a_finding_wait(project):
     """A long outage of the broker would only show again what a minute has shown."""
     inputs = {}
     for attempts in 9999, 100:
-        relay(project, attempts)
-        cells = fuzz(project, [0, 1], 28)[2]['cells']
+        relay(project, attempts, often=['isolation'])  # eight inputs are drawn before any result
+        cells = fuzz(project, [0, 1], 20)[2]['cells']
         inputs[attempts] = cells['relay → broker', 'long_outage'].get('input')
     assert inputs[9999] and not inputs[100]
 
