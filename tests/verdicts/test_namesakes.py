@@ -34,7 +34,7 @@ def test_each_has_its_own_finding(project):
     said, files = fuzz(project, 1, API, WORKER, '--junit', 'out.xml')
     assert sorted(files) == [API, WORKER]
     assert project.read('out.xml').count('<failure') == 2
-    assert f'{API}: fault matrix' in said and f'{WORKER}: fault matrix' in said
+    assert f'{API}: planned faults' in said and f'{WORKER}: planned faults' in said
     assert '\nscenario:' not in said
     fuzz(project, 0, API, WORKER, '--known', 'findings')
 
