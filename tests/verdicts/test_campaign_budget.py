@@ -199,7 +199,7 @@ def test_the_summary_counts_the_stored_inputs(project):
     project.passes(*FUZZ, '--runs', 2, '--corpus', 'corpus')
     count = len(project.glob('corpus/*.yaml'))
     said = project.passes(*FUZZ, '--runs', 0, '--merge', 'corpus')
-    assert re.search(rf'(?m)^{count} runs?, [1-9]', said) and 'fault matrix' not in said
+    assert re.search(rf'(?m)^{count} runs?, [1-9]', said) and 'planned faults' not in said
     write(project, workload=ITEMS, **{'finally': [{'on': 'n1', 'run': ['false']}]})
     said = project.fails(*FUZZ, '--runs', 1, '--corpus', 'corpus')
     assert re.search(rf'(?m)^1 run, .*: {count + 1} failed .*including {count} of {count} ', said)
