@@ -222,7 +222,8 @@ def test_a_repeated_job_is_followed(project, job, name):
 
 def test_a_way_has_the_reset_that_was_pending_on_its_connection(project):
     app = """use IO::Socket::INET; nap(1); $s = IO::Socket::INET->new('db:81') or die;
-        print $s "PUT job6a\\n"; nap(0.1); print "sending job7a\\n"; print $s "PUT job7a\\n"; idle();"""
+        print $s "PUT job6a\\n"; nap(0.1); print "sending job7a\\n";
+        print $s "PUT job7a\\n"; idle();"""
     db = """use IO::Socket::INET; $l = IO::Socket::INET->new(LocalPort => 81, Listen => 9);
         print "ready\\n"; $c = $l->accept; nap(0.5); print $c "ok\\n"; idle();"""
     write(project, {'db': db, 'app': app},
