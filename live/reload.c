@@ -100,16 +100,13 @@ static bool is_same_core(const struct muster_config *a, const struct muster_conf
 
 /* ---- checks ---- */
 
-/* Every key of the daemon needs a restart, but for those that `take` applies. */
 static void check_daemon_keys(const struct muster_live_config *next,
                               const struct muster_live_config *last, struct muster_diagnostics *d)
 {
-    static const char *const applied[] = {"actions", "health", "log", "store"};
     for (const struct muster_field *f = muster_daemon_fields; f->key; f++) {
-        bool may_change = f[1].key && strcmp(f->key, f[1].key) == 0; /* ask its last row only */
-        for (size_t i = 0; i < sizeof applied / sizeof *applied; i++)
-            may_change = may_change || strcmp(f->key, applied[i]) == 0;
-        if (!may_change && has_changed(next, last, f->key))
+        const bool is_last_row = !f[1].key || strcmp(f->key, f[1].key) != 0;
+        if (is_last_row && muster_reload_effect(f->key) == MUSTER_RELOAD_REFUSES &&
+            has_changed(next, last, f->key))
             muster_reload_refuse(d, f->key);
     }
     const enum muster_health_source to = next->health_options.source,

@@ -25,6 +25,10 @@ int muster_reload_check(const struct muster_config *next, const struct muster_co
 bool muster_reload_keep_lease_times(struct muster_config *next,
                                     const struct muster_config *running);
 
+/* What a reload does with a new value of a key at the top of a config. */
+enum muster_reload_effect { MUSTER_RELOAD_APPLIES, MUSTER_RELOAD_LIMITS, MUSTER_RELOAD_REFUSES };
+enum muster_reload_effect muster_reload_effect(const char *key);
+
 /* Complain that a key cannot change while the member runs. */
 void muster_reload_refuse(struct muster_diagnostics *d, const char *key);
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Prints tables of keys as a Markdown page: one table for each mapping, in the order in which they
  * refer to one another. */
+#include "config/node/reload_rules.h"
 #include "config/yaml/fields.h"
 #include "sim/hosts.h"
 #include "sim/scenario/fault_keys.h"
@@ -22,6 +23,7 @@ struct page {
     const struct muster_field *done[TABLES_MAX];
     char title[TABLES_MAX][TITLE_MAX];
     uint32_t count;
+    bool shows_reload; /* the current table has the top-level keys of a config */
 };
 
 static void print_limits(FILE *out, const struct muster_field *f)
@@ -74,19 +76,26 @@ static void print_value(FILE *out, const struct muster_field *f)
         fprintf(out, " such as `%s`", f->example);
 }
 
-static void print_row(FILE *out, const char *before, const struct muster_field *f,
+static void print_row(const struct page *p, const char *before, const struct muster_field *f,
                       const void *defaults)
 {
+    static const char *const effects[] = {[MUSTER_RELOAD_APPLIES] = "yes",
+                                          [MUSTER_RELOAD_LIMITS] = "partly",
+                                          [MUSTER_RELOAD_REFUSES] = "no"};
     char room[MUSTER_SCHEMA_TEXT_MAX];
-    fprintf(out, "| %s`%s` | ", before, f->key);
-    print_value(out, f);
-    fprintf(out, " | %s | %s |\n",
+    fprintf(p->out, "| %s`%s` | ", before, f->key);
+    print_value(p->out, f);
+    fprintf(p->out, " | %s | %s |",
             f->required ? "required" : muster_schema_default(f, defaults, room), f->help);
+    if (p->shows_reload)
+        fprintf(p->out, " %s |", *before ? "" : effects[muster_reload_effect(f->key)]);
+    fputc('\n', p->out);
 }
 
-static void print_head(FILE *out)
+static void print_head(const struct page *p)
 {
-    fputs("\n| key | value | default | meaning |\n| --- | --- | --- | --- |\n", out);
+    fprintf(p->out, "\n| key | value | default | meaning |%s\n| --- | --- | --- | --- |%s\n",
+            p->shows_reload ? " reload |" : "", p->shows_reload ? " --- |" : "");
 }
 
 /* Returns false if the table has been printed. */
@@ -148,7 +157,7 @@ static bool has_no_effect(const struct muster_field *f)
 /* Print a table, with the keys of each small mapping below that mapping's row. */
 static void print_rows(struct page *p, const struct muster_field *fields, const void *defaults)
 {
-    print_head(p->out);
+    print_head(p);
     for (const struct muster_field *f = fields; f->key; f++) {
         const size_t repeated = print_repeated(p, "", f);
         if (repeated > 0) {
@@ -156,11 +165,11 @@ static void print_rows(struct page *p, const struct muster_field *fields, const 
         } else if (is_small_mapping(f) && begin_table(p, f->key, f->fields)) {
             struct muster_field plain = *f;
             plain.example = NULL;
-            print_row(p->out, "", &plain, defaults);
+            print_row(p, "", &plain, defaults);
             for (const struct muster_field *inner = f->fields; inner->key; inner++)
-                print_row(p->out, "… ", inner, muster_schema_within(f, defaults));
+                print_row(p, "… ", inner, muster_schema_within(f, defaults));
         } else if (!has_no_effect(f)) {
-            print_row(p->out, "", f, defaults);
+            print_row(p, "", f, defaults);
         }
     }
     uint32_t idle = 0;
@@ -191,15 +200,15 @@ static void print_verbs(struct page *p)
     fputs("\n## Verbs of the timeline\n\nEach entry has one verb. The rows below a verb list its "
           "other keys.\n",
           p->out);
-    print_head(p->out);
+    print_head(p);
     for (size_t i = 0; muster_verbs[i]; i++) {
-        print_row(p->out, "", &muster_verbs[i]->field, NULL);
+        print_row(p, "", &muster_verbs[i]->field, NULL);
         for (const struct muster_field *f = muster_verbs[i]->fields; f && f->key; f++) {
             const size_t repeated = print_repeated(p, "… ", f);
             if (repeated > 0)
                 f += repeated - 1;
             else
-                print_row(p->out, "… ", f, NULL);
+                print_row(p, "… ", f, NULL);
         }
     }
     fputs("\n### What `store` can do\n\n| value | effect |\n| --- | --- |\n", p->out);
@@ -312,10 +321,15 @@ static void print_scenario(struct page *p)
 static void print_config(struct page *p)
 {
     print_intro(p->out, "Config keys", "config", "[configuration](../musterd/configuration.md)");
+    fputs("\nThe last column says whether a [reload](../musterd/configuration.md#reloading) applies "
+          "a new value.\n",
+          p->out);
     for (const struct muster_schema_part *part = muster_schema_config_parts(); part->title;
          part++) {
         fprintf(p->out, "\n## %s\n", part->title);
+        p->shows_reload = true;
         print_rows(p, part->fields, part->defaults);
+        p->shows_reload = false;
         print_mappings(p, "", part->fields, part->defaults);
     }
 }

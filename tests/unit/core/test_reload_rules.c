@@ -64,6 +64,49 @@ TEST(keys_that_need_a_restart_are_named)
                "the names of the 'phases'"));
 }
 
+/* The reference prints the effect, so it must agree with the checks. */
+TEST(the_stated_effect_of_a_key_is_what_the_checks_do)
+{
+    static const struct {
+        const char *key, *before, *accepted, *refused;
+    } cases[] = {
+        {"cluster", "a", NULL, "b"},
+        {"coordinator", "{type: redis}", NULL, "{type: local}"},
+        {"witness", "false", NULL, "true"},
+        {"work_remembered", "0s", NULL, "1m"},
+        {"orchestrator", "enhanced", NULL, "recovery"},
+        {"initial_phase", "LAUNCH", NULL, "SAFE_MODE"},
+        {"lease_ttl", "15s", "30s", NULL},
+        {"cooldowns", "{safe_mode: 1}", "{safe_mode: 2}", NULL},
+        {"dry_run_mode", "false", "true", NULL},
+        {"on_change_timeout", "1s", "2s", NULL},
+        {"vote_ttl", "30s", "40s", "90s"},
+        {"thresholds", "{}", "{failed_components: 9}", "{system_failed: true}"},
+        {"recovery_actions", "{}", "{safe_mode: {timeout: 9}}", "{safe_mode: {scope: local}}"},
+        {"while_leading", "[a]", "[b]", "null"},
+        {"advanced", "{}", "{max_actions_per_hour: 1}", "{verify_recovery_success: false}"},
+        {"blast_radius", "{}", "{share: 20%}", "{zones: {a: [n1]}}"},
+        {"action_breaker", "true", "{failure_threshold: 9}", "false"},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        const char *values[] = {cases[i].accepted, cases[i].refused};
+        char before[100], after[100];
+        const char *base = strcmp(cases[i].key, "orchestrator") ? "orchestrator: enhanced" : "";
+        snprintf(before, sizeof before, "%s\n%s: %s", base, cases[i].key, cases[i].before);
+        for (size_t k = 0; k < 2; k++) {
+            if (!values[k])
+                continue;
+            snprintf(after, sizeof after, "%s\n%s: %s", base, cases[i].key, values[k]);
+            if ((judge(before, after)[0] != 0) != (k == 1))
+                fail_msg("%s is %s", after, k == 1 ? "accepted" : "refused");
+        }
+        assert_int_equal(muster_reload_effect(cases[i].key),
+                         !values[0]   ? MUSTER_RELOAD_REFUSES
+                         : !values[1] ? MUSTER_RELOAD_APPLIES
+                                      : MUSTER_RELOAD_LIMITS);
+    }
+}
+
 TEST(all_reasons_are_told_at_once)
 {
     judge("{}", "{cluster: other, authority: store, action_breaker: true}");
