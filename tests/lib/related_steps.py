@@ -10,7 +10,7 @@ RELATED = {
     'config': 'document_* musterd/live/config_parity cli/config_coverage saved/*',
     'core': 'node_fuzz production-sample one-core state_text musterd/live/*',
     'core/recovery': 'policy-scenarios production-sample musterd/policy/*',
-    'docs': 'cli/docs cli/transcripts',
+    'docs': 'cli/docs cli/json_keys cli/transcripts',
     'examples': 'example-raft cli/transcripts programs/consensus musterd/policy/*_example',
     'examples/known-servers': 'programs/known_servers programs/whole_services',
     'live': 'live_* production-sample musterd/live/* musterd/embed/*',
