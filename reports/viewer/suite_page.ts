@@ -230,6 +230,9 @@ export function suitePage(report: ReportData, view: View): HTMLElement {
         page.append(section('Why they failed', 'cards',
             [...causes].sort((a, b) => b.seeds.length - a.seeds.length)
                 .map((cause) => causeCard(report, cause))));
+    if (report.config) /* it was asked for, and the lists below can be long */
+        page.append(section(`Config coverage: ${coveredShare(report.config)}`, 'wide',
+                            configFiles(report.config, view)));
     page.append(...printedSection(report, view), scenarioList(report, suite, view),
         ...(report.search?.matrices ?? [])
             .map((matrix, index) => matrixSection(matrix, index, findingOpener(report), view)));
@@ -238,9 +241,6 @@ export function suitePage(report: ReportData, view: View): HTMLElement {
             : report.search.leveled_off ? 'Coverage had leveled off'
                 : 'Too few runs to judge coverage', 'wide', [growthPlot(report.search)]),
         section('Faults', 'wide', [faultTable(report.search)]));
-    if (report.config)
-        page.append(section(`Config coverage: ${coveredShare(report.config)}`, 'wide',
-                            configFiles(report.config, view)));
     if (report.coverage && Object.keys(report.coverage).length)
         page.append(section('Rules that fired, by fault and role', 'wide',
                             coverageTable(report.coverage)));

@@ -103,7 +103,7 @@ export const checks = {
                       '{retry_failures_1h: 5}}}\nduration: 60s\n');
         reports.run('run', 'rules.yaml', '--cobertura', 'rules.xml', '--html', 'rules.html');
         const page = await reports.open('rules.html');
-        assert.match(await textOf(page, '.suite'), /Config coverage: 0 of 1 rules/i);
+        assert.match(await textOf(page, '.suite h2'), /Config coverage: 0 of 1 rules/i);
         assert.match(await textOf(page, '.config-rules .uncovered'),
                      /2\s*thresholds.retry_failures_1h\s*never started an action/);
         assert.match(await textOf(page, '.config-rules .uncovered'), /To do: set .*failures_1h: 6/);
