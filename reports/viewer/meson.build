@@ -12,7 +12,8 @@ foreach name : ['address', 'align_runs', 'chart', 'compare_page', 'coverage_tabl
     'theme', 'time_text', 'time_window', 'viewer', 'draw_arrows', 'history_view', 'state_table',
     'campaign_search', 'code_page', 'config_coverage', 'cycle_diagram', 'fault_matrix',
     'latency_plot', 'message_details', 'run_tables', 'tab_panel', 'table_view', 'traffic',
-    'long_list', 'row_list', 'run_context', 'scenario_state', 'terminal_text', 'compare_menu']
+    'long_list', 'row_list', 'run_context', 'scenario_state', 'terminal_text', 'compare_menu',
+    'settings_reader']
   viewer_files += files(name + '.ts')
 endforeach
 viewer_script = custom_target('viewer', input: files('viewer.ts'), output: 'viewer.js',

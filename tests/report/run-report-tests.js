@@ -7,6 +7,7 @@ import { figureChecks } from './figure_checks.js';
 import { matrixChecks } from './matrix_checks.js';
 import { programChecks } from './program_checks.js';
 import { reachChecks } from './reach_checks.js';
+import { readerChecks } from './reader_checks.js';
 import { checks, prepare } from './report_checks.js';
 import { Reports } from './report_pages.js';
 import { siteChecks } from './site_checks.js';
@@ -32,7 +33,7 @@ try {
     await reports.start();
     prepare(reports);
     const all = { ...tools, ...checks, ...programChecks, ...matrixChecks, ...viewChecks,
-        ...figureChecks, ...reachChecks, ...siteChecks };
+        ...figureChecks, ...reachChecks, ...readerChecks, ...siteChecks };
     for (const [name, check] of Object.entries(all)) {
         if (wanted.length && !wanted.some((word) => name.includes(word)))
             continue;
