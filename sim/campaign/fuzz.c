@@ -209,7 +209,8 @@ static bool can_search(struct muster_fuzz *x, const struct muster_plan_frame *f)
     const char *name = muster_fuzz_label(x, (uint32_t)(f - x->frames));
     const struct muster_first_start *start = &x->seen[0].observed.first_start;
     if (x->results[0].cannot_start) {
-        snprintf(x->problem, sizeof x->problem, "%s cannot start: %s", name, x->results[0].text);
+        snprintf(x->problem, sizeof x->problem, "%s fails without faults: %s", name,
+                 x->results[0].text);
         x->code = muster_more_severe(x->code, x->results[0].code);
     } else if (start->ended > 0 && start->faults_from == 0 && !x->target) {
         snprintf(x->problem, sizeof x->problem,

@@ -226,4 +226,4 @@ class Campaigns(FinalCase):
             self.write(IDLE, **keys)
             report = self.fuzz(code)[1]
             self.assertEqual((report["runs"], report["findings"]), (0, []))
-            self.assertIn("x cannot start", report["problem"])
+            self.assertIn("x fails without faults", report["problem"])
