@@ -5,6 +5,7 @@
 #include "sim/os/atomic_file.h"
 #include "sim/os/external_tool.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -49,10 +50,12 @@ static off_t remove_unused(DIR *cache, int seconds)
 {
     struct stat s;
     off_t bytes = 0;
+    const int fd = dirfd(cache);
+    assert(fd >= 0);
     rewinddir(cache);
     for (const struct dirent *e; (e = readdir(cache));)
-        if (fstatat(dirfd(cache), e->d_name, &s, 0) == 0 &&
-            (s.st_mtime > time(NULL) - seconds || unlinkat(dirfd(cache), e->d_name, 0) != 0))
+        if (fstatat(fd, e->d_name, &s, 0) == 0 &&
+            (s.st_mtime > time(NULL) - seconds || unlinkat(fd, e->d_name, 0) != 0))
             bytes += s.st_size;
     return bytes;
 }

@@ -5,6 +5,7 @@
 #include "sim/os/cache_directory.h"
 #include "tools/muster/cli/options.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -18,11 +19,11 @@ static const struct muster_option options[] = {
 };
 
 /* The first line of a file says whose setup it is. */
-static void list_setup(DIR *cache, const char *name)
+static void list_setup(int cache, const char *name)
 {
     char label[PATH_MAX] = "";
     struct stat s;
-    const int fd = openat(dirfd(cache), name, O_RDONLY | O_CLOEXEC);
+    const int fd = openat(cache, name, O_RDONLY | O_CLOEXEC);
     if (fd < 0)
         return;
     if (fstat(fd, &s) == 0 && read(fd, label, sizeof label - 1) > 0)
@@ -38,14 +39,16 @@ static const char *visit_setups(bool clears, struct muster_memory *m)
     DIR *cache = directory ? muster_cache_lock(directory) : NULL;
     if (!cache)
         return directory ? strerror(errno) : MUSTER_NO_CACHE;
+    const int fd = dirfd(cache);
+    assert(fd >= 0);
     if (!clears)
         muster_inert_printf(stdout, "%s\n", directory);
     for (const struct dirent *e; (e = readdir(cache));) {
         if (e->d_name[0] == '.')
             continue;
         if (!clears)
-            list_setup(cache, e->d_name);
-        else if (unlinkat(dirfd(cache), e->d_name, 0) != 0)
+            list_setup(fd, e->d_name);
+        else if (unlinkat(fd, e->d_name, 0) != 0)
             error = strerror(errno);
     }
     closedir(cache);

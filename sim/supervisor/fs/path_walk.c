@@ -91,8 +91,9 @@ static void inspect(struct sv_place *p, const char *real)
     if (strlen(real) >= PATH_MAX)
         sv_report_difference(DIFFERS_DEEP_PATH);
     sv_note_read(real, SV_READS_ENTRY);
-    p->mode = lstat(real, &status) == 0 ? status.st_mode : 0;
-    if (!p->mode && errno != ENOENT && !(p->is_lower && errno == EACCES))
+    const bool exists = lstat(real, &status) == 0;
+    p->mode = exists ? status.st_mode : 0;
+    if (!exists && errno != ENOENT && !(p->is_lower && errno == EACCES))
         sv_reject(errno);
     p->target = S_ISLNK(p->mode) ? sv_link_target(real) : NULL;
 }

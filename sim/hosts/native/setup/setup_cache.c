@@ -89,7 +89,8 @@ static struct muster_bytes map_file(const char *path)
     if (fd < 0)
         return (struct muster_bytes){0};
     const size_t size = fstat(fd, &s) == 0 && (size_t)s.st_size > sizeof hash ? s.st_size : 0;
-    uint8_t *at = mmap(NULL, size, PROT_READ, MAP_PRIVATE | MAP_POPULATE, fd, 0);
+    uint8_t *at =
+        size > 0 ? mmap(NULL, size, PROT_READ, MAP_PRIVATE | MAP_POPULATE, fd, 0) : MAP_FAILED;
     close(fd);
     if (at == MAP_FAILED)
         return (struct muster_bytes){0};
