@@ -72,7 +72,7 @@ def test_campaign_passes_after_its_advice(services, name):
     if code == 0 and name in MAY_PASS:
         return
     assert code == 2
-    [line] = re.findall(f'it needs {LIMITS[name]}; .*, set (.*)', output)
+    [line] = re.findall(f'it needs {LIMITS[name]}\n.*, set (.*)', output)
     if inside := re.fullmatch(r'`(.*)` inside your `(\w+)` key', line):
         line = f"{inside[2]}: {{{inside[1].replace('` and `', ', ')}}}"
     services.write('advised.yaml', f'include: {name}.yaml\n{line}\n')
