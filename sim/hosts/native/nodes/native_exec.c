@@ -196,15 +196,15 @@ static void conclude(struct native_node *n, struct native_command *c, const char
 
 bool native_exec_has(const struct native_node *n, const struct muster_entry *e)
 {
-    for (size_t i = 0; i < NATIVE_COMMANDS; i++)
-        if (n->now.command[i].entry == e)
+    for (size_t i = 0; i < n->now.slots_used; i++)
+        if (n->command[i].entry == e)
             return true;
     return false;
 }
 
 void native_exec_kill(struct native_node *n, const struct muster_entry *e, const char *reason)
 {
-    for (struct native_command *c = n->now.command; c < n->now.command + NATIVE_COMMANDS; c++) {
+    for (struct native_command *c = n->command; c < n->command + n->now.slots_used; c++) {
         if (c->entry == e && c->program)
             native_command_kill(n, c->program);
         if (c->entry == e)
@@ -241,10 +241,12 @@ void native_exec(void *self, uint32_t node, const struct muster_entry *e)
     }
     if (native_preparation_adopts(n->run, node, e))
         return;
-    for (struct native_command *c = n->now.command; c < n->now.command + NATIVE_COMMANDS; c++) {
-        if (c->entry)
+    for (uint32_t i = 0; i < NATIVE_COMMANDS; i++) {
+        if (i == n->now.slots_used)
+            n->command[n->now.slots_used++] = (struct native_command){0};
+        if (n->command[i].entry)
             continue;
-        c->entry = e;
+        n->command[i].entry = e;
         native_wake_at(n->run, 0);
         return;
     }
@@ -275,7 +277,7 @@ static void start(struct native_node *n, struct native_command *c)
 
 void native_exec_tick(struct native_node *n)
 {
-    for (struct native_command *c = n->now.command; c < n->now.command + NATIVE_COMMANDS; c++) {
+    for (struct native_command *c = n->command; c < n->command + n->now.slots_used; c++) {
         if (c->entry && !c->program)
             start(n, c);
         if (!c->entry || !c->entry->exec.timeout)
@@ -298,7 +300,7 @@ void native_exec_tick(struct native_node *n)
 
 static struct native_command *find(struct native_node *n, int program)
 {
-    for (struct native_command *c = n->now.command; c < n->now.command + NATIVE_COMMANDS; c++)
+    for (struct native_command *c = n->command; c < n->command + n->now.slots_used; c++)
         if (c->entry && c->program == program)
             return c;
     return NULL;
@@ -358,8 +360,8 @@ void native_exec_finish(struct native_node *n)
 {
     char command[SHOWN_SIZE], text[256];
     const struct recovery_wait *wait = n->run->world->recovery;
-    for (size_t i = 0; i < NATIVE_COMMANDS && !n->run->world->failed; i++) {
-        const struct muster_entry *e = n->now.command[i].entry;
+    for (size_t i = 0; i < n->now.slots_used && !n->run->world->failed; i++) {
+        const struct muster_entry *e = n->command[i].entry;
         if (!e || e->exec.may_fail || e->optional || native_worker_of(n->run, e) ||
             native_step_number(n->run, e) ||
             (wait->is_demanded && wait->stage != RECOVERY_WAIT_RULED_OUT))
@@ -375,8 +377,8 @@ void native_exec_finish(struct native_node *n)
 void native_exec_check_recovery(const struct native_node *n, struct recovery_status *status)
 {
     char command[SHOWN_SIZE];
-    for (size_t i = 0; i < NATIVE_COMMANDS; i++) {
-        const struct muster_entry *e = n->now.command[i].entry;
+    for (size_t i = 0; i < n->now.slots_used; i++) {
+        const struct muster_entry *e = n->command[i].entry;
         if (e && !e->exec.may_fail && !native_worker_of(n->run, e) &&
             !native_step_number(n->run, e) && !muster_entry_says_optional(n->run->scenario, e))
             recovery_report(status, RECOVERY_STUCK,
@@ -388,7 +390,7 @@ void native_exec_check_recovery(const struct native_node *n, struct recovery_sta
 
 struct native_command *native_final_check(struct native_node *n)
 {
-    for (struct native_command *c = n->now.command; c < n->now.command + NATIVE_COMMANDS; c++)
+    for (struct native_command *c = n->command; c < n->command + n->now.slots_used; c++)
         if (c->entry && final_check_is(n->run->world, c->entry))
             return c;
     return NULL;

@@ -40,8 +40,8 @@ static void see_obstacle(struct native_run *run, const struct muster_supervisor_
     const bool is_error = e->kind == MUSTER_SV_PRINTED && e->output.stream == MUSTER_STREAM_STDERR;
     if ((!is_error && e->kind != MUSTER_SV_REFUSED) || (uint32_t)e->node >= run->scenario->members)
         return;
-    struct native_command *commands = run->node[e->node].now.command;
-    for (struct native_command *c = commands; c < commands + NATIVE_COMMANDS; c++) {
+    struct native_node *n = &run->node[e->node];
+    for (struct native_command *c = n->command; c < n->command + n->now.slots_used; c++) {
         if (c->program && !is_error) /* the event does not say whose connection it was */
             c->was_refused = true;
         else if (c->program && c->program == e->output.program)
@@ -57,8 +57,8 @@ void native_replies_see(struct native_run *run, const struct muster_supervisor_e
     if ((!status && !is_request) || !e->net.is_client ||
         (uint32_t)e->node >= run->scenario->members)
         return;
-    struct native_command *commands = run->node[e->node].now.command;
-    for (struct native_command *c = commands; c < commands + NATIVE_COMMANDS; c++) {
+    struct native_node *n = &run->node[e->node];
+    for (struct native_command *c = n->command; c < n->command + n->now.slots_used; c++) {
         uint64_t *slot = &c->connections[e->net.connection % NATIVE_COMMAND_CONNECTIONS];
         if (!c->program)
             continue;
