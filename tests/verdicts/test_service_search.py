@@ -99,7 +99,7 @@ def test_leader_gets_wipes_that_do_not_count_against_items(project):
 
 @pytest.mark.slow
 def test_wipes_come_late_and_make_a_finding_of_their_own(project):
-    count = ('while (sleep 1) { line_in_time(sub { redis("INCR n") }) =~ /^:(\\d+)/ or next;'
+    count = ('while (1) { sleep 1; line_in_time(sub { redis("INCR n") }) =~ /^:(\\d+)/ or next;'
              'die "gap\\n" if $n && $1 != $n + 1; $n = $1 }')
     write(project, {'app': perl(count)}, fuzz={'length': '10ms..2s'})
     assert not re.search(r'store_(flushall|evict|restore) \d', project.fails(*fuzz(20), '-v'))
