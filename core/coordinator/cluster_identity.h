@@ -29,8 +29,9 @@ static inline bool identity_is_proven(const struct muster_redis_coordinator *c)
     const bool has_joined = c->life >= MUSTER_LIFE_ACTIVE;
     if (c->place->index >= c->place->voters)
         return has_joined;
-    const bool was_admitted = !c->disk_is_new || (!c->lease.trusts_store && c->place->voters > 1);
-    return (muster_lease_is_fit(&c->lease) || c->adopts) && (has_joined || was_admitted);
+    if (!muster_lease_is_fit(&c->lease) && !c->adopts)
+        return false;
+    return has_joined || !c->disk_is_new || (!c->lease.trusts_store && c->place->voters > 1);
 }
 /* True if a voter's last record had other voters in the same generation, so that this cluster
  * cannot have given it a vote. Only a member that has one itself can tell who is wrong. */
