@@ -14,6 +14,7 @@ FUZZ = ('fuzz', 's.yaml', '--runs', 2, '--shrink-time', 0, '-j1')
 ITEMS = {'write': 'echo $ID >> items', 'read': 'touch items; cat items', 'clients': ['n1'],
          'from': '1s'}
 BLIND = {'finally': [{'on': 'n1', 'run': ['true']}]}
+HOUR = ('--time', '1h')
 BUSY = ['sh', '-c', 'while sleep 0.1; do :; done']
 
 
@@ -127,4 +128,4 @@ def test_a_long_written_run_shows_progress_in_a_log(project):
 @pytest.mark.slow
 def test_an_interrupt_says_that_the_checks_were_not_tried(project):
     write(project, **BLIND)
-    assert 'before it could try the checks' in first_line_with(project, 'coverage', '--time', '1h')
+    assert 'before it could try the checks' in first_line_with(project, 'with faults', *HOUR)
