@@ -321,8 +321,8 @@ static void print_scenario(struct page *p)
 static void print_config(struct page *p)
 {
     print_intro(p->out, "Config keys", "config", "[configuration](../musterd/configuration.md)");
-    fputs("\nThe last column says whether a [reload](../musterd/configuration.md#reloading) "
-          "applies a new value.\n",
+    fputs("\nA fifth column says whether a [reload](../musterd/configuration.md#reloading) "
+          "applies a new value of a top-level key.\n",
           p->out);
     for (const struct muster_schema_part *part = muster_schema_config_parts(); part->title;
          part++) {
