@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Work that stops fails a run, whatever else goes on. Work that has moved passes."""
+import json
 import shutil
 
 import pytest
@@ -166,3 +167,30 @@ def test_a_back_off_in_one_input_excuses_no_hang_in_another(project):
     options = 'fuzz', '--runs', 30, '--fail-fast', '--shrink-time', 0, '-j1'
     write(project, {'app': program}, **keys)
     assert 'app no longer sends NEXT' in failure(project, *options)
+
+
+def write_streaming_server(project, reaction):
+    """It streams to a reader, logs often, and makes a rare call. It reacts to a pause."""
+    streams = '''$in = new_socket(); bind $in, Socket::pack_sockaddr_in(7000, Socket::INADDR_ANY());
+        listen $in, 1; print "ready\\n"; accept $peer, $in;
+        syswrite($peer, "news\\n"), nap(0.2) while 1'''
+    works = f'''for ($t = 0; ; $t++) {{ $at = time; nap(0.5); {reaction} if time > $at + 2;
+        ask("db", "PROBE") if $t % 12 == 0; print "working\\n" unless $quiet }}'''
+    reads = '''$s = new_socket();
+        connect $s, Socket::pack_sockaddr_in(7000, Socket::inet_aton("app"));
+        syswrite $s, "WATCH\\n"; 1 while <$s>; idle()'''
+    write(project, {'app': (f'fork or do {{ {streams} }}; {works}', READY | {'after': ['db']}),
+                    'reader': (reads, {'after': ['app']})}, [], seeds=1,
+          fuzz={'faults': ['pause'], 'nodes': ['app'], 'from': '8s', 'until': '12s',
+                'length': '3s..4s'})
+
+
+def test_a_stream_hides_no_stopped_worker(project):
+    write_streaming_server(project, 'idle()')
+    assert 'app no longer sends PROBE' in failure(project, 'fuzz', '--runs', 4, '--shrink-time', 0)
+
+
+def test_a_server_that_streams_needs_no_longer_run_for_a_line_that_stops(project):
+    write_streaming_server(project, '$quiet = 1')
+    project.passes('fuzz', 's.yaml', '--runs', 4, '-j1', '--json', 'r.json')
+    assert json.loads(project.read('r.json'))['costs']['controls']['runs'] == 0

@@ -51,7 +51,8 @@ struct census {
         bool leads, is_server; /* the second: another node has connected to it */
         /* Besides the first of each process. Old ones have lived THREAD_AGE, or half the run. */
         unsigned threads, old_threads;
-        muster_time printed; /* its latest line */
+        muster_time printed;  /* its latest line */
+        muster_time streamed; /* when it last wrote to a node whose last request was long ago */
     } node[MUSTER_MEMBERS_MAX];
     bool has_forgotten; /* a habit that had recurred, because the table was full */
     uint32_t habit_count;

@@ -99,7 +99,8 @@ static uint64_t usual_activity(const struct comparison *x, enum habit_kind kind)
     return sum;
 }
 
-/* Before the wait is over, the bound is twice as high, and a few calls show nothing. */
+/* Before the wait is over, the bound is twice as high, and a few calls show nothing. But a server
+ * that streams its replies may do all its work in them, and then has few calls at any time. */
 static bool has_all_but_stopped(const struct comparison *x)
 {
     const enum habit_kind kind = usual_activity(x, HABIT_CALL) > 0 ? HABIT_CALL : x->work->kind;
@@ -111,7 +112,12 @@ static bool has_all_but_stopped(const struct comparison *x)
         rate += rate_of(x->seen, h);
         bursts += h->recent_bursts;
     }
-    return bursts < 3 || rate * STOPPED_DIVISOR <= usual_activity(x, kind) * (is_rough ? 2 : 1);
+    const uint64_t usual = usual_activity(x, kind);
+    const bool is_rare = rate * STOPPED_DIVISOR <= usual * (is_rough ? 2 : 1);
+    const struct census_pulse stream = {x->seen->node[x->work->node].streamed};
+    if (is_rough && x->work->kind == HABIT_LINE && !census_is_overdue(stream, x->seen->now))
+        return is_rare && usual >= rate_of(x->seen, &(struct census_habit){.recent = 3});
+    return is_rare || bursts < 3;
 }
 
 static bool is_silent(const struct comparison *x)

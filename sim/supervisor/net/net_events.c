@@ -4,9 +4,9 @@
 
 #include <assert.h>
 
-/* The source of the packet's route is the end that the event belongs to. */
+/* The source of the packet's route is the end that the event belongs to. UDP has no `tcp`. */
 static void notify(enum muster_supervisor_event_kind kind, const struct sv_packet *p,
-                   const void *data, size_t size, bool is_client,
+                   const void *data, size_t size, const struct sv_tcp *tcp,
                    const struct muster_supervisor_request *request)
 {
     assert(kind >= MUSTER_SV_OPENED && kind <= MUSTER_SV_LOST);
@@ -22,10 +22,11 @@ static void notify(enum muster_supervisor_event_kind kind, const struct sv_packe
         .net = {.peer = p->route.to->index,
                 .local_port = p->route.source.port,
                 .peer_port = p->route.destination.port,
-                .is_client = is_client,
+                .is_client = tcp && tcp->is_client,
                 .connection = p->connection,
                 .offset = p->sequence,
                 .size = p->size,
+                .asked_at = tcp && !tcp->is_client ? tcp->received_at : 0,
                 .request = request ? *request : (struct muster_supervisor_request){""}}});
 }
 
@@ -50,7 +51,7 @@ void sv_notify_packet(const struct sv_packet *p, enum muster_supervisor_event_ki
         seen.route = sv_ip_reverse(&p->route);
     if (kind == MUSTER_SV_SENT && reader && p->size > 0 && is_for_server(p))
         request = reader->write(NULL, data, p->size, sv_now());
-    notify(kind, &seen, data, data ? p->size : 0, false, &request);
+    notify(kind, &seen, data, data ? p->size : 0, NULL, &request);
 }
 
 static struct sv_packet part_of_stream(const struct sv_socket *s, uint64_t offset, size_t size)
@@ -68,7 +69,7 @@ static struct sv_packet part_of_stream(const struct sv_socket *s, uint64_t offse
 void sv_notify_stream(const struct sv_socket *s, enum muster_supervisor_event_kind kind)
 {
     const struct sv_packet p = part_of_stream(s, s->tcp.end, 0);
-    notify(kind, &p, NULL, 0, s->tcp.is_client, NULL);
+    notify(kind, &p, NULL, 0, &s->tcp, NULL);
 }
 
 /* The event has the text, if there is any, and that of a write has its size. */
@@ -80,7 +81,7 @@ static void notify_payload(const struct sv_socket *s, enum muster_supervisor_eve
     const struct sv_packet p = part_of_stream(
         s, offset, has_text && kind == MUSTER_SV_SENT ? payload.text_size : payload.size);
     notify(kind, &p, has_text ? payload.text : payload.data,
-           has_text ? payload.text_size : payload.size, s->tcp.is_client, request);
+           has_text ? payload.text_size : payload.size, &s->tcp, request);
 }
 
 void sv_notify_write(struct sv_socket *s, struct sv_payload payload)

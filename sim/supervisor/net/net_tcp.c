@@ -329,6 +329,7 @@ static void deliver(struct sv_socket *s, const char *data, size_t size)
     const size_t admitted = sv_proxy_admits(s, size);
     if (admitted > 0)
         sv_socket_enqueue(s, data, admitted);
+    s->tcp.received_at = sv_now();
     sv_notify_receipt(s, s->tcp.received, data, size);
 }
 

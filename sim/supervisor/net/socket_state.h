@@ -122,6 +122,7 @@ struct sv_tcp {
     uint64_t received, advertised;
     int retries, backoff, probes;
     int64_t last_arrival;            /* of the packets that it has sent */
+    int64_t received_at;             /* when data last came in; 0: never */
     int64_t heard_at, waiting_since; /* by the node's monotonic clock */
     int64_t round_trip, variation;   /* smoothed; 0 before the first sample */
     int64_t echo;                    /* for the next packet */

@@ -132,6 +132,9 @@ void native_census_see(struct native_run *run, const struct muster_supervisor_ev
     if (!run->saw_fault)
         run->census->before_faults = native_now();
     update_leadership(run, (uint32_t)e->node);
+    if (e->kind == MUSTER_SV_SENT && e->net.asked_at > 0 && e->net.peer != e->node &&
+        native_now() >= (muster_time)e->net.asked_at + SILENCE_MIN)
+        run->census->node[e->node].streamed = native_now();
     const bool opens = e->kind == MUSTER_SV_OPENED || e->kind == MUSTER_SV_REFUSED;
     const bool calls = e->kind == MUSTER_SV_SENT && e->net.request.name[0];
     if ((!opens && !calls) || e->net.peer == e->node) /* probes come from the node itself */
