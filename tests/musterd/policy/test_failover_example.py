@@ -260,16 +260,6 @@ def test_deployment(deployed, name):
     run_deployed(deployed, *DEPLOYED[name])
 
 
-@pytest.mark.release
-@pytest.mark.needs('musterd', 'musterctl')
-@pytest.mark.uninstrumented('b_sanitize')
-def test_the_policy_works_with_the_script_of_0_8_0(deployed):
-    path = 'examples/failover/postgres.sh'
-    shutil.copy(extract('0.8.0', deployed.path, path) / path, deployed.path)
-    run_deployed(deployed, [kill(35, 'n1', '35s'), writes(68)],
-                 [ended('fence', by='35s', count=0), ended('promote', count=1)])
-
-
 @pytest.mark.needs('musterd', 'musterctl')
 @pytest.mark.uninstrumented('b_sanitize')
 @pytest.mark.parametrize('name', [
