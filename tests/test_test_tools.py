@@ -281,3 +281,23 @@ def test_a_step_is_recorded_only_if_all_of_it_passes_on_a_commit(tree):
     rows = [line.split()[-2:] for line in tree.check(0, '--last-passed')[0].splitlines()]
     assert rows == [['pass', 'lacks'], ['pass', 'late'], ['pass', 'tests/musterd/test_new.py'],
                     ['0123456789ab', 'bad'], [commit, 'good']]
+
+
+@pytest.mark.ci
+def test_a_resumed_step_is_recorded_with_the_oldest_commit_of_its_passes(tree):
+    def commit(works):
+        tree.write(f'pytestmark = pytest.mark.release\n{PASSES}def test_bad(): assert {works}\n')
+        return tree.commit()
+
+    def last_pass():
+        return tree.check(0, '--last-passed')[0].split()[-2]
+
+    tree.configure()
+    first = commit(False)
+    tree.check(1, 'release')
+    assert last_pass() == 'pass'
+    second = commit(True)
+    tree.check(0, 'release', '--resume')
+    assert last_pass() == first
+    tree.check(0, 'release')
+    assert last_pass() == second

@@ -23,8 +23,8 @@ def read() -> dict[str, str]:
                                                  if line and not line.startswith('#'))}
 
 
-def add(steps: Iterable[str], commit: str) -> None:
-    record = read() | dict.fromkeys(steps, commit)
+def add(commits: dict[str, str]) -> None:
+    record = read() | commits
     (ROOT / FILE).write_text(HEADER + ''.join(f'{record[step]} {step}\n'
                                               for step in sorted(record)))
 
