@@ -15,4 +15,4 @@ workload:
   read: {url: 'app:8000'}
   clients: [client]
   every: 1s
-  within: 60s
+  within: 3m  # even the fixed version can take 90 s to retry a stalled job

@@ -7,6 +7,7 @@ cluster:
   config: {run: [node, sql_listener.js], ready: {port: 8000}, restart_after: 1s}
   groups:
     client: {idle: true}
+allow: [{reason: uncaught_error}]  # by design, any error ends the program
 workload:
   commands:
     - {on: client, run: {url: 'app:8000'}, every: 1s, timeout: 2s}
