@@ -207,7 +207,9 @@ class Tutorial(Campaign):
     @pytest.mark.release
     def test_a_nightly_job_fails_only_on_a_new_bug(self):
         shutil.copytree(ROOT / "examples/tutorial", self.folder, dirs_exist_ok=True)
-        (self.folder / "shop.yaml").rename(self.folder / "x.yaml")
+        # A known finding excuses only its own kinds of fault, and this bug shows under several.
+        shop = (self.folder / "shop.yaml").read_text()
+        (self.folder / "x.yaml").write_text(shop + "fuzz: {faults: [reset]}\n")
         (self.folder / "known").mkdir()
         finding, = self.night(1, "--known", "known")["findings"]
         shutil.move(self.folder / finding["path"], self.folder / "known")
@@ -216,6 +218,7 @@ class Tutorial(Campaign):
             self.assertGreater(known["count"], 0)
         server = self.folder / "payments.py"
         server.write_text(server.read_text().replace("= EXTRA", "= OFF"))
-        report = self.night(1, "--known", "known", "--runs", 500, "--fail-fast", "--shrink-time", 0)
+        (self.folder / "x.yaml").write_text(shop + "fuzz: {faults: [reset, crash_torn]}\n")
+        report = self.night(1, "--known", "known", "--runs", 30, "--shrink-time", 0)
         self.assertTrue(report["known"][0]["still_fails"])
-        self.assertIn("sqlite3", report["findings"][0]["text"])
+        self.assertIn("sqlite3", " ".join(each["text"] for each in report["findings"]))
