@@ -306,7 +306,8 @@ def test_measurements(folder, monkeypatch):
         status = pathlib.Path(f'/proc/{m.process.pid}/status').read_text()
         rss, private = (int(re.search(key + r':\s*(\d+)', status)[1]) * 1024 / 1e6
                         for key in ('VmRSS', 'RssAnon'))
-        check(share <= 0.002 and rss <= 16,
+        # About 13 MB are pages of shared libraries, of which the kernel maps a varying number.
+        check(share <= 0.002 and private <= 3.5 and rss <= 20,
               f'idle leader: {share:.3%} of a core, {rss:.1f} MB resident, {private:.1f} private')
         for _ in range(5):
             m.endpoint.serve(1)
