@@ -6,8 +6,8 @@
 #include "core/orders/orders_text.h"
 
 /* A pause is never open in a later life, because it needs the leadership that it was given to. */
-#define OPEN_MAX (3 * (14 + MUSTER_NAME_MAX))
-#define TEXT_MAX (16 + MUSTER_ORDERS_LONG_MAX + OPEN_MAX)
+#define OPEN_TEXT_MAX (3 * (14 + MUSTER_NAME_MAX))
+#define TEXT_MAX      (16 + MUSTER_ORDERS_LONG_MAX + OPEN_TEXT_MAX)
 
 static_assert(MUSTER_DURABLE_HEAD + TEXT_MAX <= MUSTER_ORDERS_PLACE,
                "the longest text fits into its place");

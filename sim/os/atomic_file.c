@@ -2,9 +2,10 @@
 /* See atomic_file.h. */
 #include "sim/os/atomic_file.h"
 
+#include "config/yaml/path_beside.h"
+
 #include <errno.h>
 #include <fcntl.h>
-#include <libgen.h>
 #include <limits.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -86,13 +87,13 @@ static bool is_mount_point(const char *path)
 
 bool muster_output_is_replaceable(const char *path)
 {
-    char copy[DRAFT_SIZE];
+    char directory[DRAFT_SIZE];
     struct stat file;
     if (lstat(path, &file) != 0)
         return true;
-    snprintf(copy, sizeof copy, "%s", path);
+    snprintf(directory, sizeof directory, "%.*s.", (int)(muster_path_name(path) - path), path);
     return S_ISREG(file.st_mode) && file.st_nlink == 1 && file.st_uid == geteuid() &&
-           access(path, W_OK) == 0 && access(dirname(copy), W_OK) == 0 && !is_mount_point(path);
+           access(path, W_OK) == 0 && access(directory, W_OK) == 0 && !is_mount_point(path);
 }
 
 FILE *muster_output_begin(const char *path)

@@ -2,11 +2,12 @@
 /* Accounts for the shards under `--merge`: their totals, and those whose results are incomplete. */
 #include "tools/muster/fuzz/fuzz_command.h"
 
+#include "config/yaml/path_beside.h"
+
 #include <dirent.h>
 #include <fnmatch.h>
 #include <ftw.h>
 #include <inttypes.h>
-#include <libgen.h>
 #include <stdlib.h>
 
 #define OPEN_DIRECTORIES 16
@@ -81,9 +82,9 @@ static uint64_t count_files(const char *directory, const char *below)
 static void judge_lost_findings(struct muster_fuzz_command *c, const char *state_path,
                                 const struct muster_shard_state *s)
 {
-    char copy[PATH_MAX], some[64];
-    snprintf(copy, sizeof copy, "%s", state_path);
-    const char *directory = dirname(copy);
+    char directory[PATH_MAX], some[64];
+    const int size = (int)(muster_path_name(state_path) - state_path);
+    snprintf(directory, sizeof directory, "%.*s%s", size - (size > 1), state_path, size ? "" : ".");
     const uint64_t count = count_files(directory, "") + count_files(directory, "unshrunk");
     snprintf(some, sizeof some, "only %" PRIu64 " of %" PRIu64, count, s->finding_files);
     if (s->finding_code > 0 && (count == 0 || count < s->finding_files))
