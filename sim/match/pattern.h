@@ -3,9 +3,9 @@
  * (docs/reference/programs.md). The longest of the leftmost matches wins, as in POSIX,
  * unless the pattern has a lazy quantifier.
  *
- * Finding all matches of a line takes time linear in its length. regexec is quadratic, PCRE2 picks
- * other matches than POSIX does, and neither tells whether more text could change a capture. Only
- * backreferences, collating elements and huge repetitions are left to regexec. */
+ * Without backreferences, finding all matches of a line takes time linear in its length. regexec is
+ * quadratic, regcomp can take gigabytes for a short pattern, PCRE2 picks other matches than POSIX
+ * does, and neither tells whether more text could change a capture. */
 #ifndef MUSTER_SIM_MATCH_PATTERN_H
 #define MUSTER_SIM_MATCH_PATTERN_H
 
@@ -23,13 +23,15 @@ struct muster_pattern {
 
     /* Private: */
     struct muster_memory memory, line_memory;
-    struct pattern_step *step; /* null: `fallback` is used */
+    struct pattern_step *step;
     uint32_t steps, branches;
+    uint32_t referenced; /* a bit for each group that a backreference names */
     bool is_lazy;
-    regex_t fallback;
     const char *line;
     size_t size;
     uint8_t *visited; /* a bit for each position and branch */
+    uint64_t *state;  /* instead, with backreferences: a hash set of visits; 0 is unused */
+    size_t states, state_room;
     regoff_t *slot;   /* start and end of each group on the current path */
     struct pattern_job *job;
     size_t jobs, job_room;
@@ -49,6 +51,8 @@ bool muster_pattern_next(struct muster_pattern *p);
 
 /* ---- the compiled form, for pattern_compile.c and pattern_match.c ---- */
 
+#define PATTERN_REFERENCE_MAX 9
+
 struct pattern_step {
     enum pattern_operation {
         PATTERN_BYTE,   /* consume a byte that is in `set` */
@@ -56,6 +60,8 @@ struct pattern_step {
         PATTERN_JUMP,
         PATTERN_SAVE,   /* store the position in slot `argument` */
         PATTERN_ASSERT, /* `argument` is one of ^ $ b B < > */
+        PATTERN_AGAIN,  /* consume the text of the group that starts at slot `argument` */
+        PATTERN_AGAIN_ANY_CASE,
         PATTERN_MATCH,
     } operation;
     int next, other;   /* relative, so that steps can be copied */

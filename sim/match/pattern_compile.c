@@ -2,32 +2,20 @@
 /* Parses a pattern by recursive descent, and emits its steps. */
 #include "sim/match/pattern.h"
 
-#include "core/base/text.h"
-
+#include <assert.h>
 #include <stdio.h>
 #include <string.h>
 
-#define STEPS_MAX 8192
+#define STEPS_MAX 131072 /* once every count is written out */
 #define UNBOUNDED UINT32_MAX
 #define BYTES     256
-
-/* regcomp copies a repeated expression, even for `+`, so nesting takes exponential memory. */
-#define LIBC_NESTING_MAX 8
-#define LIBC_COPIES_MAX  1000000
-
-/* The most that any part of an expression has. */
-struct repetitions {
-    uint32_t depth;
-    uint64_t copies;
-};
 
 struct parser {
     struct muster_pattern *p;
     const char *at, *error;
     uint32_t room, open_groups;
     bool ignores_case;
-    bool uses_perl, needs_libc;
-    struct repetitions nested; /* of the expression being read */
+    uint32_t closed_groups; /* a bit for each that a backreference can name */
 };
 
 static bool take(struct parser *x, const char *text)
@@ -95,7 +83,6 @@ static bool read_class(struct parser *x, bool *set, bool in_brackets)
         const bool negates = is_escape && x->at[1] < 'a';
         if (!is_escape && !(in_brackets && take(x, classes[i].name)))
             continue;
-        x->uses_perl |= is_escape && (in_brackets || is_one_of(x->at[1], "DhH"));
         x->at += is_escape ? 2 : 0;
         for (int c = 0; c < BYTES; c++) {
             bool is_member = false;
@@ -130,22 +117,31 @@ static uint8_t read_byte(struct parser *x, bool in_brackets)
     if (!take(x, "\\"))
         return (uint8_t)*x->at++;
     if (x->at[0] == 'x' && hex_digit(x->at[1]) >= 0 && hex_digit(x->at[2]) >= 0) {
-        x->uses_perl = true;
         x->at += 3;
         return (uint8_t)(hex_digit(x->at[-2]) * 16 + hex_digit(x->at[-1]));
     }
-    if (is_one_of(*x->at, letters)) {
-        x->uses_perl = true;
+    if (is_one_of(*x->at, letters))
         return (uint8_t)controls[strchr(letters, *x->at++) - letters];
-    }
     if (!*x->at)
         x->error = "it ends with a backslash";
     else if (is_one_of(*x->at, "pP") && x->at[1] == '{')
         x->error = "Unicode classes are not supported; use \\S or a negated set";
     if (x->error || (in_brackets && !escapes_in_brackets(x->at)))
         return '\\';
-    x->needs_libc |= is_one_of(*x->at, "123456789");
     return (uint8_t)*x->at++;
+}
+
+/* In POSIX, [.a.] and [=a=] are other ways to write a byte within brackets. */
+static uint8_t read_member(struct parser *x)
+{
+    const char *at = x->at;
+    if (at[0] != '[' || !is_one_of(at[1], ":.="))
+        return read_byte(x, true);
+    if (at[1] != ':' && at[2] && at[3] == at[1] && at[4] == ']')
+        x->at += strlen("[.a.]");
+    else
+        x->error = "expected a class such as [:digit:], or one byte as in [.-.]";
+    return (uint8_t)at[2];
 }
 
 static void read_brackets(struct parser *x, bool *set)
@@ -154,11 +150,10 @@ static void read_brackets(struct parser *x, bool *set)
         if (!*x->at) {
             x->error = "a [ is not closed";
         } else if (!read_class(x, set, true)) {
-            x->needs_libc |= x->at[0] == '[' && is_one_of(x->at[1], ":.=");
-            const uint8_t low = read_byte(x, true);
+            const uint8_t low = read_member(x);
             const bool is_range = x->at[0] == '-' && x->at[1] && x->at[1] != ']';
             x->at += is_range;
-            const uint8_t high = is_range ? read_byte(x, true) : low;
+            const uint8_t high = is_range ? read_member(x) : low;
             if (high < low)
                 x->error = "a range ends before it starts";
             for (int c = low; c <= high; c++)
@@ -192,8 +187,9 @@ static void repeat(struct parser *x, uint32_t start, uint32_t min, uint32_t max,
 {
     struct muster_pattern *p = x->p;
     const uint32_t size = p->steps - start, copies = max != UNBOUNDED ? max : min > 0 ? min : 1;
-    x->needs_libc |= start + (uint64_t)copies * (size + 1) > STEPS_MAX;
-    if (x->needs_libc || size == 0)
+    if (start + (uint64_t)copies * (size + 1) > STEPS_MAX)
+        x->error = "its counts are too large; use * or + instead of a large count";
+    if (x->error || size == 0)
         return;
     struct muster_memory scratch = {0};
     struct pattern_step *body = muster_memory_take(&scratch, size * sizeof *body);
@@ -243,11 +239,6 @@ static void read_quantifier(struct parser *x, uint32_t start)
     /* A fixed count has nothing to be lazy about, so x{2}? is optional, as in POSIX. */
     const bool is_lazy = min != max && take(x, "?");
     x->p->is_lazy |= is_lazy;
-    const uint32_t copies = max == UNBOUNDED ? min + 1 : max;
-    if (copies > 1 && x->nested.copies <= LIBC_COPIES_MAX) {
-        x->nested.depth++;
-        x->nested.copies *= copies;
-    }
     if (!x->error)
         repeat(x, start, min, max, is_lazy);
 }
@@ -260,7 +251,6 @@ static void read_group(struct parser *x)
 {
     const bool ignored_case = x->ignores_case, folds = take(x, "?i:");
     const bool captures = !folds && !take(x, "?:");
-    x->uses_perl |= !captures;
     x->ignores_case |= folds;
     if (*x->at == '?')
         x->error = "lookaround and named groups are not supported, only (?:...) and (?i)";
@@ -271,23 +261,32 @@ static void read_group(struct parser *x)
     read_alternatives(x, true);
     x->open_groups -= captures;
     emit(x, captures ? PATTERN_SAVE : PATTERN_JUMP, slot + 1);
+    if (captures && slot / 2 <= PATTERN_REFERENCE_MAX)
+        x->closed_groups |= 1U << slot / 2;
     x->ignores_case = ignored_case;
     if (!x->error && !take(x, ")"))
         x->error = "a ( is not closed";
 }
 
+static void read_backreference(struct parser *x)
+{
+    const uint32_t group = (uint32_t)(x->at[1] - '0');
+    x->at += 2;
+    if (!(x->closed_groups >> group & 1))
+        x->error = "a backreference such as \\1 must come after its group";
+    x->p->referenced |= 1U << group;
+    emit(x, x->ignores_case ? PATTERN_AGAIN_ANY_CASE : PATTERN_AGAIN, 2 * group);
+}
+
 static void read_repeated_atom(struct parser *x)
 {
     const uint32_t start = x->p->steps;
-    const struct repetitions before = x->nested;
-    x->nested = (struct repetitions){.copies = 1};
-    (take(x, "(") ? read_group : read_set)(x);
+    if (x->at[0] == '\\' && is_one_of(x->at[1], "123456789"))
+        read_backreference(x);
+    else
+        (take(x, "(") ? read_group : read_set)(x);
     while (!x->error && is_quantifier(x->at))
         read_quantifier(x, start);
-    if (x->nested.depth < before.depth)
-        x->nested.depth = before.depth;
-    if (x->nested.copies < before.copies)
-        x->nested.copies = before.copies;
 }
 
 static void read_piece(struct parser *x)
@@ -296,12 +295,11 @@ static void read_piece(struct parser *x)
     if (is_quantifier(x->at)) {
         x->error = "a quantifier has nothing to repeat";
     } else if (take(x, "(?i)")) {
-        x->ignores_case = x->uses_perl = true;
+        x->ignores_case = true;
     } else if (is_one_of(*x->at, "^$")) {
         emit(x, PATTERN_ASSERT, (uint8_t)*x->at++);
     } else if (x->at[0] == '\\' && is_one_of(x->at[1], escapes)) {
         emit(x, PATTERN_ASSERT, (uint8_t)assertions[strchr(escapes, x->at[1]) - escapes]);
-        x->uses_perl |= is_one_of(x->at[1], "AzZ");
         x->at += 2;
     } else {
         read_repeated_atom(x);
@@ -323,24 +321,6 @@ static void read_alternatives(struct parser *x, bool in_group)
     p->step[jump].next = (int)(p->steps - jump);
 }
 
-static void compile_with_libc(struct muster_pattern *p, const char *text)
-{
-    char posix[sizeof "[0-9]" * MUSTER_PATTERN_MAX];
-    struct muster_text t = muster_text_in(posix, sizeof posix);
-    for (const char *at = text; *at; at++) {
-        const bool escapes = at[0] == '\\' && at[1];
-        const char same[] = {at[0], (char)(escapes ? at[1] : 0), 0};
-        muster_text_add(&t, escapes && at[1] == 'd' ? "[0-9]" : same);
-        at += escapes;
-    }
-    const int error = regcomp(&p->fallback, posix, REG_EXTENDED);
-    if (error)
-        (void)regerror(error, &p->fallback, p->error, sizeof p->error);
-    p->step = NULL;
-    p->steps = 0;
-    p->groups = p->fallback.re_nsub;
-}
-
 bool muster_pattern_compile(struct muster_pattern *p, const char *text)
 {
     struct parser x = {.p = p, .at = text};
@@ -348,16 +328,8 @@ bool muster_pattern_compile(struct muster_pattern *p, const char *text)
     *p = (struct muster_pattern){0};
     read_alternatives(&x, false);
     emit(&x, PATTERN_MATCH, 0);
-    if (x.needs_libc && (x.uses_perl || p->is_lazy))
-        x.error = "with a backreference or a huge count, use only POSIX syntax, \\d, \\s and \\w";
-    if (x.needs_libc && (x.nested.depth > LIBC_NESTING_MAX || x.nested.copies > LIBC_COPIES_MAX))
-        x.error = "its nested repetitions need too much memory; escape a literal +, or use * for a "
-                  "large count";
-    if (x.error)
+    if (x.error) {
         (void)snprintf(p->error, sizeof p->error, "%s", x.error);
-    else if (x.needs_libc)
-        compile_with_libc(p, text);
-    if (p->error[0]) {
         muster_memory_free(&p->memory);
         return false;
     }
@@ -371,8 +343,6 @@ bool muster_pattern_compile(struct muster_pattern *p, const char *text)
 
 void muster_pattern_free(struct muster_pattern *p)
 {
-    if (!p->step)
-        regfree(&p->fallback);
     muster_memory_free(&p->line_memory);
     muster_memory_free(&p->memory);
 }

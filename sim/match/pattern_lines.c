@@ -14,8 +14,6 @@ static bool allows_other_byte(const bool *set)
 
 bool muster_pattern_spans_lines(struct muster_pattern *p)
 {
-    if (!p->step)
-        return false;
     bool *is_seen = muster_memory_take(&p->memory, p->steps * sizeof *is_seen);
     int *open = muster_memory_take(&p->memory, (2 * (size_t)p->steps + 1) * sizeof *open);
     for (size_t count = 1; count > 0;) {

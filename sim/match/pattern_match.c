@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Matches by backtracking, but takes each branch at most once per position. A second visit could
- * only find what the first one did, even from a later start or in the search for the next match. */
+ * only find what the first one did, even from a later start or in the search for the next match.
+ * With backreferences, that holds only while the groups that they name are the same. */
 #include "sim/match/pattern.h"
+
+#include "trace/inline_xxhash.h"
 
 #include <assert.h>
 #include <string.h>
@@ -27,9 +30,43 @@ static size_t row_size(const struct muster_pattern *p)
     return (p->branches + 7) / 8;
 }
 
+/* False if the set has this hash already. */
+static bool add_state(struct muster_pattern *p, uint64_t hash)
+{
+    if (p->states == p->state_room / 2) {
+        const uint64_t *old = p->state;
+        const size_t old_room = p->state_room;
+        p->state_room = old_room > 0 ? 4 * old_room : 64;
+        p->state = muster_memory_take(&p->line_memory, p->state_room * sizeof *p->state);
+        p->states = 0;
+        for (size_t i = 0; i < old_room; i++)
+            if (old[i])
+                (void)add_state(p, old[i]);
+    }
+    size_t i = (size_t)(hash >> 1) & (p->state_room - 1);
+    for (; p->state[i]; i = (i + 1) & (p->state_room - 1))
+        if (p->state[i] == hash)
+            return false;
+    p->state[i] = hash;
+    p->states++;
+    return true;
+}
+
+static bool visit_with_groups(struct muster_pattern *p, uint32_t branch, regoff_t at)
+{
+    regoff_t state[2 + 2 * PATTERN_REFERENCE_MAX] = {(regoff_t)branch, at};
+    size_t size = 2;
+    for (size_t slot = 2; p->referenced >> slot / 2; slot++)
+        if (p->referenced >> slot / 2 & 1)
+            state[size++] = p->slot[slot];
+    return add_state(p, XXH3_64bits(state, size * sizeof *state) | 1);
+}
+
 /* False if the branch was taken here before. */
 static bool visit(struct muster_pattern *p, uint32_t branch, regoff_t at)
 {
+    if (p->referenced)
+        return visit_with_groups(p, branch, at);
     if (!p->visited)
         p->visited = muster_memory_take(&p->line_memory, (p->size + 1) * row_size(p));
     uint8_t *byte = &p->visited[(size_t)at * row_size(p) + branch / 8];
@@ -38,9 +75,14 @@ static bool visit(struct muster_pattern *p, uint32_t branch, regoff_t at)
     return *byte != before;
 }
 
+static bool is_letter(char c)
+{
+    return (c | 0x20) >= 'a' && (c | 0x20) <= 'z';
+}
+
 static bool is_word(char c)
 {
-    return c == '_' || (c >= '0' && c <= '9') || ((c | 0x20) >= 'a' && (c | 0x20) <= 'z');
+    return c == '_' || (c >= '0' && c <= '9') || is_letter(c);
 }
 
 static bool holds(uint32_t assertion, const char *line, regoff_t at)
@@ -58,6 +100,19 @@ static bool holds(uint32_t assertion, const char *line, regoff_t at)
     default:
         return (before != after) == (assertion == 'b');
     }
+}
+
+/* Move `at` past the text of a backreference. False if it is not there, or its group is unset. */
+static bool take_again(struct muster_pattern *p, const struct pattern_step *s, regoff_t *at)
+{
+    const regoff_t *group = &p->slot[s->argument];
+    for (regoff_t i = group[0]; i < group[1]; i++) {
+        const int fold = s->operation == PATTERN_AGAIN_ANY_CASE && is_letter(p->line[i]) ? 0x20 : 0;
+        p->needs_more |= !p->line[*at] && s->is_captured;
+        if ((p->line[(*at)++] | fold) != (p->line[i] | fold))
+            return false;
+    }
+    return group[1] >= 0;
 }
 
 /* Follow one path, and leave its alternatives as jobs. Returns whether it matches. */
@@ -86,6 +141,11 @@ static bool follow(struct muster_pattern *p, const struct pattern_step *s, regof
             if (!holds(s->argument, p->line, at))
                 return false;
             break;
+        case PATTERN_AGAIN:
+        case PATTERN_AGAIN_ANY_CASE:
+            if (!take_again(p, s, &at))
+                return false;
+            break;
         case PATTERN_MATCH:
             p->slot[1] = at;
             return true;
@@ -98,6 +158,10 @@ static bool match_at(struct muster_pattern *p, regoff_t start)
     bool found = false;
     p->slot[0] = start;
     p->jobs = 0;
+    if (p->referenced) { /* later starts rarely meet the same groups */
+        muster_memory_free(&p->line_memory);
+        p->states = p->state_room = 0;
+    }
     for (push(p, 0, start); p->jobs > 0 && !(found && p->is_lazy);) {
         const struct pattern_job job = p->job[--p->jobs];
         if (job.step < 0) {
@@ -112,22 +176,9 @@ static bool match_at(struct muster_pattern *p, regoff_t start)
     return found;
 }
 
-static bool search_with_libc(struct muster_pattern *p, regoff_t from)
-{
-    if (regexec(&p->fallback, p->line + from, p->groups + 2, p->group, from ? REG_NOTBOL : 0) != 0)
-        return false;
-    for (regmatch_t *g = p->group; g <= p->group + p->groups; g++)
-        if (g->rm_so >= 0)
-            *g = (regmatch_t){.rm_so = g->rm_so + from, .rm_eo = g->rm_eo + from};
-    p->needs_more |= p->groups > 0 && !p->line[p->group[0].rm_eo];
-    return true;
-}
-
 static bool search(struct muster_pattern *p, regoff_t from)
 {
     assert(from >= 0 && (size_t)from <= p->size);
-    if (!p->step)
-        return search_with_libc(p, from);
     const bool *first = p->step[0].set;
     for (size_t i = 0; i < 2 * (p->groups + 2); i++)
         p->slot[i] = -1;

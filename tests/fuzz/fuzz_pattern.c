@@ -19,10 +19,10 @@ static void check_matches(struct muster_pattern *p, const char *line)
     }
 }
 
-/* Nested counts can take regcomp gigabytes. */
-static bool has_nested_counts(const char *text)
+/* Time is the product of steps and bytes, and with backreferences a power of the bytes. */
+static size_t longest_line(const struct muster_pattern *p)
 {
-    return strchr(text, '{') != strrchr(text, '{');
+    return p->referenced ? p->steps < 256 ? 8 : 0 : (1U << 22) / p->steps;
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
@@ -30,11 +30,11 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct muster_memory memory = {0};
     struct muster_pattern p;
     char *text = muster_memory_copy(&memory, (const char *)data, size), *end = strchr(text, '\n');
-    if (end && end - text <= 255) { /* longer ones only make libc's fallback slow */
-        *end = 0;
-        if (!has_nested_counts(text) && muster_pattern_compile(&p, text)) {
-            if (p.step)
-                check_matches(&p, end + 1);
+    if (end && end - text <= MUSTER_PATTERN_MAX) {
+        *end++ = 0;
+        if (muster_pattern_compile(&p, text)) {
+            end[strnlen(end, longest_line(&p))] = 0;
+            check_matches(&p, end);
             muster_pattern_free(&p);
         }
     }

@@ -133,14 +133,23 @@ class Patterns(VerdictCase):
                 (r"\b(\w)", "ab cd", ["a", "c"]), ("(lead|leader)", "leader", ["leader"]),
                 (r"([^/\]+)", r"a\b/c", ["a", "b", "c"]), (r"(\d)\1", "1223", ["2"]),
                 ("([][:upper:]]+)", "aB]c", ["B]"]), ("^(a*)*$", "aa", ["aa"]),
+                (r"(?i)\b([\w]+) \1\b", "a ab AB b", ["ab"]), (r"^(a|ab)b?c*\1$", "abcab", ["ab"]),
+                (r"(x)?y\1", "y", []), (r"^(\w+\s?)+\1$", "a" * 60 + "b", []),
+                ("([[.-.][=a=]]+)", "b-a", ["-a"]),
                 (r"^job (\S+)$", "\033[1;32mjob\033(B\033[m 7\033[0m", ["7"]),
                 (r"\[31m(\w+)", "\033[31mred", ["red"])):
             self.assertEqual(self.captures(pattern, "echo " + shlex.quote(line)), expected, pattern)
 
     def test_unsupported_syntax_is_refused(self):
-        for pattern in "a(?=b)", r"\p{L}", r"([\w])\1", "[b-a]", "a{2,1}", "*a", "[[:foo:]]":
+        for pattern in "a(?=b)", r"\p{L}", r"([\w])\2", "[b-a]", "a{2,1}", "*a", "[[:foo:]]":
             self.write("idle", {"events": {"seen": pattern}})
             self.assertIn("regular expression", self.play(65))
+
+    def test_large_counts_are_cheap(self):
+        for pattern in r"<(x{2,32767})>", r"<(x{0,9995})>\1", r"(\b){300}<\1":
+            self.write("echo 'a<xx>xx'; idle", {"events": {"seen": pattern}})
+            self.play(0)
+            self.assertEqual(len(self.records("seen")), 1, pattern)
 
     def test_a_long_word_does_not_hang(self):
         for pattern in r"(\w+) done", r"((?:\w+)+) done":
