@@ -65,12 +65,10 @@ static int compare(const void *left, const void *right)
     return a->shard == b->shard ? memcmp(a, b, sizeof *a) : a->shard < b->shard ? -1 : 1;
 }
 
-static uint64_t count_files(const char *directory, const char *below)
+static uint64_t count_files(const char *directory)
 {
-    char path[PATH_MAX];
     uint64_t count = 0;
-    snprintf(path, sizeof path, "%s/%s", directory, below);
-    DIR *files = opendir(path);
+    DIR *files = opendir(directory);
     for (const struct dirent *one; files && (one = readdir(files));)
         count += fnmatch("*.yaml", one->d_name, 0) == 0;
     if (files)
@@ -85,7 +83,10 @@ static void judge_lost_findings(struct muster_fuzz_command *c, const char *state
     char directory[PATH_MAX], some[64];
     const int size = (int)(muster_path_name(state_path) - state_path);
     snprintf(directory, sizeof directory, "%.*s%s", size - (size > 1), state_path, size ? "" : ".");
-    const uint64_t count = count_files(directory, "") + count_files(directory, "unshrunk");
+    struct muster_memory memory = {0};
+    const uint64_t count =
+        count_files(directory) + count_files(muster_path_beside(&memory, state_path, "unshrunk"));
+    muster_memory_free(&memory);
     snprintf(some, sizeof some, "only %" PRIu64 " of %" PRIu64, count, s->finding_files);
     if (s->finding_code > 0 && (count == 0 || count < s->finding_files))
         muster_fuzz_fail(c,
