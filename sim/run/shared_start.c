@@ -4,13 +4,13 @@
 
 #include "sim/history/workload.h"
 #include "sim/luck.h"
+#include "sim/run/kept_record.h"
 #include "sim/world/scenario_hash.h"
 #include "sim/world/world_inside.h"
 
 struct shared_record {
     struct shared_record *next;
     struct muster_record record;
-    uint8_t data[];
 };
 
 /* ---- keys ---- */
@@ -81,14 +81,12 @@ uint64_t muster_shared_start_family(const struct muster_scenario *s)
 static void keep_record(void *cookie, const struct muster_world *w, const struct muster_record *r)
 {
     struct muster_shared_start *x = cookie;
-    struct shared_record *kept = muster_memory_take(&x->memory, sizeof *kept + r->data.size);
+    struct shared_record *kept = muster_memory_take(&x->memory, sizeof *kept);
     if (x->watch) {
         x->watch(x->watch_cookie, w, r);
         x->watched++;
     }
-    kept->record = *r;
-    if (r->data.size > 0)
-        kept->record.data.at = memcpy(kept->data, r->data.at, r->data.size);
+    kept->record = muster_record_keep(&x->memory, r);
     *x->end = kept;
     x->end = &kept->next;
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Compares two runs record by record: see divergence.h. */
 #include "sim/hosts.h"
+#include "sim/run/kept_record.h"
 #include "sim/runner/divergence.h"
 #include "sim/secrets/redaction.h"
 #include "trace/line.h"
@@ -86,6 +87,14 @@ static bool take_kept(struct muster_run_log *log, struct muster_record *ret)
     return true;
 }
 
+/* The log has no labels, and they are not compared. */
+static struct muster_record shown_of(const struct muster_scenario *s, struct muster_record r,
+                                     struct muster_memory *m)
+{
+    muster_record_drop_labels(&r);
+    return muster_redact_record(s->redaction, NULL, &r, m);
+}
+
 /* r: null if the run has ended. */
 static void add_record(struct muster_text *t, const char *side, const struct muster_scenario *s,
                        const struct muster_record *r)
@@ -97,7 +106,7 @@ static void add_record(struct muster_text *t, const char *side, const struct mus
     size_t length = 0;
     if (r) {
         struct muster_memory m = {0};
-        const struct muster_record shown = muster_redact_record(s->redaction, NULL, r, &m);
+        const struct muster_record shown = shown_of(s, *r, &m);
         length = muster_trace_line(line, sizeof line, &shown, name, s->process->note_names);
         muster_memory_free(&m);
     }
@@ -141,8 +150,7 @@ static void write_difference(struct muster_run_log *log, const struct muster_sce
     add_record(&t, "second: ", s, second);
     struct muster_memory m = {0};
     if (first && second && first->kind == second->kind)
-        add_data(&t, muster_redact_record(s->redaction, NULL, first, &m).data,
-                 muster_redact_record(s->redaction, NULL, second, &m).data);
+        add_data(&t, shown_of(s, *first, &m).data, shown_of(s, *second, &m).data);
     muster_memory_free(&m);
 }
 

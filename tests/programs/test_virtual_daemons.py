@@ -42,6 +42,12 @@ class Quick(DaemonCase):
         self.write_cluster(duration="1s", timeline=[{"at": "0s", "store": "evict", "key": "x"}])
         self.assertIn("no effect", self.play(2, *VIRTUAL, "--strict"))
 
+    def test_the_trace_has_all_of_a_long_entry(self):
+        key = "k" * 300
+        self.write_cluster(duration="1s", timeline=[{"at": "0s", "store": "evict", "key": key}])
+        self.play(0, *VIRTUAL)
+        self.assertIn(key, self.records("fired")[0]["whole_entry"])
+
     def test_the_simulator_never_stands_in(self):
         self.write_cluster(timeline=[{"at": "1s", "disk": "full", "on": "n1"}])
         for command in ("run", "fuzz", "shrink"):

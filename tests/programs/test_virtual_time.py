@@ -144,6 +144,11 @@ class Commands(VirtualCase):
         self.assertRegex(self.play(3), r"first differing system call.*\n.*write.*\n.*\n"
                                        r" *first: .*exit.*\n *second: .*printed")
 
+    def test_a_divergence_in_a_call_shows_both_calls(self):
+        self.write('echo x >>outside; perl -MIO::Socket -e \'print {IO::Socket::INET->new('
+                   '"$ENV{REDIS_HOST}:6379")} "GET " . (-s "outside") . "\\r\\n"\'; exit 1')
+        self.assertRegex(self.play(3), r'first:  (\{.*"net.sent".*"GET )\d(.*\n) *second: \1\d\2')
+
     def test_records_kept_for_a_rerun_take_no_memory(self):
         self.environment["ASAN_OPTIONS"] = os.getenv("ASAN_OPTIONS", "") + ":quarantine_size_mb=0"
         peaks = []

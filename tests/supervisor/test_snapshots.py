@@ -97,6 +97,13 @@ while submit(c, write(f, b'x', offset=os.fstat(f).st_size)): print(wait(c), os.p
             {'when': 'file.written', 'nth': 3, 'for': '1s', 'pause': 'n1'}, stall('n1', '0s')])
         self.assertGreaterEqual(self.matching(FUZZ + '5'), 3)
 
+    def test_a_call_before_the_snapshot(self):
+        """Its name is read again in every run. tools/test-sanitizers sees whether it is valid."""
+        shutil.copy(HERE.parent / 'programs/redis_caller.pl', self.work)
+        self.write({'run': ['perl', 'redis_caller.pl']}, faults=['reset'],
+                   timeline=[{'at': '0s', 'exec': 'n1', 'run': ['true']}])
+        self.assertGreater(self.matching(FUZZ + '6'), 0)
+
     def test_a_campaign_is_the_same_without_snapshots_and_with_more_jobs(self):
         self.write(REWRITE, faults=['crash'])
         for setting, jobs in ('off', 1), ('', 3):

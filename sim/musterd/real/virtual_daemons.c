@@ -9,6 +9,7 @@
 #include "sim/judge/expect/expectations.h"
 #include "sim/judge/verdict.h"
 #include "sim/redis/server/resp.h"
+#include "sim/run/kept_record.h"
 #include "sim/scenario/time_option.h"
 #include "sim/supervisor/supervisor.h"
 #include "sim/trace/trace.h"
@@ -119,7 +120,10 @@ static bool take_records(struct muster_world *w, FILE *file)
         if (fread(data.at, 1, r.data.size, file) != r.data.size)
             break;
         r.data.at = data.at;
-        r.action = NULL; /* it pointed into the inner run */
+        const bool has_whole_entry = r.whole_entry;
+        muster_record_drop_labels(&r); /* they pointed into the inner run */
+        if (has_whole_entry)
+            r.whole_entry = w->scenario->timeline[r.fired.entry].whole_text;
         if (muster_event_is_action_step(r.kind) ||
             r.kind == MUSTER_EVENT_EFFECT + MUSTER_OUT_ACTION)
             action_labels_apply(w, &r);
