@@ -150,7 +150,8 @@ class Commands(VirtualCase):
         self.assertRegex(self.play(3), r'first:  (\{.*"net.sent".*"GET )\d(.*\n) *second: \1\d\2')
 
     def test_records_kept_for_a_rerun_take_no_memory(self):
-        self.environment["ASAN_OPTIONS"] = os.getenv("ASAN_OPTIONS", "") + ":quarantine_size_mb=0"
+        self.environment["ASAN_OPTIONS"] = os.getenv("ASAN_OPTIONS", "") + (
+            ":quarantine_size_mb=0:detect_stack_use_after_return=0")  # both hold freed memory
         peaks = []
         for lines in (1, 2000):
             self.write(f"yes $(printf %09999d) | head -{lines}; touch {lines}; "
