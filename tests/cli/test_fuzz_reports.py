@@ -111,11 +111,15 @@ class Campaigns(Case):
         self.write("x.yaml", SCENARIO % ("false", ""))
         line = r"s: \d+ runs? with faults and \d+ others?, 0 failed"
         ours, theirs = pty.openpty()
-        subprocess.run([PROGRAMS["muster"], "fuzz", "x.yaml", "--runs", "1"], cwd=self.path("."),
-                       stdout=subprocess.DEVNULL, stderr=theirs, check=True)
-        self.assertRegex(os.read(ours, 999).decode(), line)
+        with subprocess.Popen([PROGRAMS["muster"], "fuzz", "x.yaml", "-j1"], cwd=self.path("."),
+                              stdout=subprocess.DEVNULL, stderr=theirs) as process:
+            os.close(theirs)
+            shown = b""
+            while b" failed" not in shown:  # a slow first run has lines of its own
+                shown += os.read(ours, 999)
+            process.terminate()
         os.close(ours)
-        os.close(theirs)
+        self.assertRegex(shown.decode(), line)
 
     @pytest.mark.ci
     def test_confirming_a_finding_is_not_shown_as_shrinking(self):
