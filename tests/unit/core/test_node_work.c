@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Work inside a node: which inputs reach it, and what the node makes of its answers. */
+#include <stdio.h>
 #include <string.h>
 
 #include "core/node/node_state.h"
+#include "core/node/node_jobs.h"
 #include "core/work/work.h"
 #include "tests/lib/node_fixture.h"
 
@@ -55,6 +57,36 @@ TEST_IN(alone, item_runs_by_the_strategy_that_was_plugged_in)
     node_wait(n, S(1));
     assert_int_equal(node_notes(n, MUSTER_NOTE_WORK_ENDED), 1);
     assert_true(node_says(n, "work=0 at_work=0"));
+}
+
+static void forget(uint64_t job)
+{
+    char key[32];
+    (void)snprintf(key, sizeof key, "%llx", (unsigned long long)job);
+    node_command(n, MUSTER_VERB_FORGET, key);
+}
+
+TEST_IN(set_up, only_the_leader_forgets_a_job_and_stores_its_ledger_again)
+{
+    const struct muster_claimed_period job = muster_period_of("daily:15180:7", 2, 0, NODE_START);
+    n->config.work_items = 4;
+    n->config.hold_history = true;
+    node_start(n, true);
+    forget(job.job);
+    node_wait(n, S(20));
+    struct muster_claimed_periods *periods = &node_intents(n->node)->periods;
+    assert_ptr_equal(muster_node_periods(n->node, n->now), periods);
+    assert_int_equal(muster_periods_reserve(periods, n->now, &job), MUSTER_PERIOD_RESERVED);
+    node_command(n, MUSTER_VERB_FORGET, "daily");
+    assert_null(node_note(n, MUSTER_NOTE_JOB_FORGOTTEN));
+    forget(job.job + 1);
+    assert_int_equal(node_note(n, MUSTER_NOTE_JOB_FORGOTTEN)->effect.arg[0], 0);
+    node_wait(n, S(5));
+    assert_non_null(strstr(n->own_ledger, "daily"));
+    forget(job.job);
+    assert_int_equal(node_note(n, MUSTER_NOTE_JOB_FORGOTTEN)->effect.arg[0], 1);
+    node_wait(n, S(5));
+    assert_null(strstr(n->own_ledger, "daily"));
 }
 
 TEST_IN(alone, item_waits_while_the_orders_are_unread)

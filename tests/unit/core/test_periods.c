@@ -225,6 +225,20 @@ TEST_AFTER(set_up, names_are_passed_on_as_far_as_they_fit)
     assert_int_equal(table.at[99].length, DAY);
 }
 
+TEST_AFTER(set_up, damaged_name_casts_doubt_on_the_table)
+{
+    const char sizes[] = {'9', '?'}; /* more than is left, and no digit */
+    for (size_t i = 0; i < sizeof sizes; i++, (void)set_up(NULL)) {
+        char text[ALL];
+        struct muster_text t = muster_text_in(text, sizeof text);
+        assert_int_equal(claim(1, DAY, 1), MUSTER_PERIOD_RESERVED);
+        (void)muster_periods_write(&table, now, 100, 0, &t);
+        strstr(text, "job1")[-1] = sizes[i];
+        muster_periods_inherit(&table, now, muster_text_bytes(text), 0, false);
+        assert_int_equal(claim(1, DAY, 1), MUSTER_PERIOD_FORGOTTEN);
+    }
+}
+
 TEST_AFTER(set_up, removal_of_the_last_job_replaces_the_table_of_a_former_leader)
 {
     char text[ALL];

@@ -76,6 +76,16 @@ TEST_IN(timed_bench, claim_waits_for_the_ledger_of_the_previous_leader)
     assert_int_equal(b->periods.count, 0);
 }
 
+TEST_IN(timed_bench, offered_claim_waits_until_its_submitter_is_live)
+{
+    b->member[1].live = false;
+    lead_with_foreign_claim("O 0 0 0 - 0 0");
+    assert_shown("a", "O 0 ");
+    b->member[1].live = true;
+    wait_for(POLL_EVERY);
+    assert_shown("a", "A 1 ");
+}
+
 /* The leader has assigned a claim of n2, and n2 confirms it only now. */
 static void confirm_foreign_claim(void)
 {
