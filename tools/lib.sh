@@ -236,7 +236,12 @@ gcc_need() {
 # Set CC to a command that also works with $DEBIAN_PATH.
 package_compiler_need() {
     gcc_need
-    export CC="${CC:-$(cached "$(command -v cc)")}"
+    command=
+    for word in ${CC:-$(cached cc)}; do
+        [ "$word" = ccache ] || word=$(command -v -- "$word" || printf %s "$word")
+        command=${command:+$command }$word
+    done
+    export CC="$command"
 }
 
 install_python() {
