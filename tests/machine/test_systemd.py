@@ -78,7 +78,7 @@ def test_upgrade_keeps_the_daemon_and_its_state(machine):
     (epoch, _), pid = scheduler(machine), unit(machine, 'MainPID')
     old = machine.sh('musterd --version')
     machine.sh('musterctl --api /var/lib/muster pause')
-    assert 'max_age' in machine.sh('dpkg -i /share/musterd.deb')  # from `musterd --check`
+    assert 'ok     store' in machine.sh('dpkg -i /share/musterd.deb')  # from `musterd --check`
     assert machine.sh('musterd --version') != old
     assert unit(machine, 'NeedDaemonReload') == 'no'
     machine.sh('systemctl reload musterd')  # the new unit with the old daemon
