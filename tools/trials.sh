@@ -96,7 +96,8 @@ move_into() {
     as_root chown -R 0:0 "$2$3"
 }
 
-# Run a shell script in a root, with an empty environment. Mounts and processes end with it:
+# Run a shell script in a root, with an empty environment. Mounts and processes end with it. pip
+# trusts the root's certificates, which conda-forge's Python would not read:
 # in_root FOLDER SCRIPT
 in_root() {
     # shellcheck disable=SC2016 # for the inner shell
@@ -104,5 +105,6 @@ in_root() {
         mount -t proc proc "$1/proc"
         mount --rbind /dev "$1/dev"
         chroot "$1" env -i HOME=/root PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin \
-            DEBIAN_FRONTEND=noninteractive sh -ec "$2"' - "$1" "$2"
+            PIP_CERT=/etc/ssl/certs/ca-certificates.crt DEBIAN_FRONTEND=noninteractive \
+            sh -ec "$2"' - "$1" "$2"
 }
