@@ -4,6 +4,7 @@ sim_sources += files(
   'call_patterns.c',
   'call_stack.c',
   'event_names.c',
+  'letter_case.c',
   'pattern_compile.c',
   'pattern_lines.c',
   'pattern_match.c',

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Regular expressions on bytes: POSIX extended syntax with the common Perl additions
+/* Regular expressions on UTF-8: POSIX extended syntax with the common Perl additions
  * (docs/reference/programs.md). The longest of the leftmost matches wins, as in POSIX,
- * unless the pattern has a lazy quantifier.
+ * unless the pattern has a lazy quantifier. A byte that is no UTF-8 is read as Latin-1. Positions
+ * count bytes.
  *
  * Without backreferences, finding all matches of a line takes time linear in its length. regexec is
  * quadratic, regcomp can take gigabytes for a short pattern, PCRE2 picks other matches than POSIX
@@ -10,6 +11,7 @@
 #define MUSTER_SIM_MATCH_PATTERN_H
 
 #include "config/yaml/memory.h"
+#include "config/yaml/utf8.h"
 
 #include <regex.h>
 
@@ -19,7 +21,7 @@ struct muster_pattern {
     size_t groups;     /* capture groups */
     regmatch_t *group; /* the last match, its groups, and one more; rm_so < 0: unset */
     bool needs_more;   /* a capture has reached the end of the line, and could go on */
-    char error[128];
+    char error[160];
 
     /* Private: */
     struct muster_memory memory, line_memory;
@@ -27,6 +29,7 @@ struct muster_pattern {
     uint32_t steps, branches;
     uint32_t referenced; /* a bit for each group that a backreference names */
     bool is_lazy;
+    bool is_bytewise; /* it names a byte above \x7f, so each byte is a character */
     const char *line;
     size_t size;
     uint8_t *visited; /* a bit for each position and branch */
@@ -52,10 +55,30 @@ bool muster_pattern_next(struct muster_pattern *p);
 /* ---- the compiled form, for pattern_compile.c and pattern_match.c ---- */
 
 #define PATTERN_REFERENCE_MAX 9
+#define PATTERN_ASCII_END     0x80
+
+struct pattern_set {
+    bool begins[UINT8_MAX + 1]; /* whether a member may begin with a byte; exact for ASCII */
+    /* The other characters: */
+    struct pattern_range {
+        const struct pattern_range *next;
+        uint32_t low, high;
+    } const *ranges;
+    bool negates, ignores_case;
+};
+
+/* Store the character at the front of a text, and return its bytes. */
+static inline int pattern_decode(const struct muster_pattern *p, const char *text, uint32_t *ret)
+{
+    const uint32_t size = p->is_bytewise ? 0 : muster_utf8_decode(text, ret);
+    if (size == 0)
+        *ret = (uint8_t)*text;
+    return size > 0 ? (int)size : 1;
+}
 
 struct pattern_step {
     enum pattern_operation {
-        PATTERN_BYTE,   /* consume a byte that is in `set` */
+        PATTERN_SET,    /* consume a character that is in `set` */
         PATTERN_BRANCH, /* go on at `next`, and afterwards at `other` */
         PATTERN_JUMP,
         PATTERN_SAVE,   /* store the position in slot `argument` */
@@ -67,7 +90,7 @@ struct pattern_step {
     int next, other;   /* relative, so that steps can be copied */
     uint32_t argument; /* of a branch: its number */
     bool is_captured;
-    const bool *set; /* by byte */
+    const struct pattern_set *set;
 };
 
 #endif

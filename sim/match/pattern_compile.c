@@ -8,7 +8,10 @@
 
 #define STEPS_MAX 131072 /* once every count is written out */
 #define UNBOUNDED UINT32_MAX
-#define BYTES     256
+#define LAST_CODE 0x10ffff
+#define DIGITS    "0123456789"
+
+#define TOO_LARGE "its counts are too large; use * or + instead of a large count"
 
 struct parser {
     struct muster_pattern *p;
@@ -61,7 +64,18 @@ static struct pattern_step branch(int enter, int leave, bool is_lazy)
                                  .other = is_lazy ? enter : leave};
 }
 
-/* ---- sets of bytes ---- */
+/* ---- sets of characters ---- */
+
+static void add_range(struct parser *x, struct pattern_set *set, uint32_t low, uint32_t high)
+{
+    for (uint32_t c = low; c <= high && c < PATTERN_ASCII_END; c++)
+        set->begins[c] = true;
+    if (high < PATTERN_ASCII_END)
+        return;
+    struct pattern_range *range = muster_memory_take(&x->p->memory, sizeof *range);
+    *range = (struct pattern_range){set->ranges, low, high};
+    set->ranges = range;
+}
 
 static const struct {
     const char *name;
@@ -76,7 +90,7 @@ static const struct {
 };
 
 /* \w or \W, or within brackets also [:alpha:]. False if none of these is next. */
-static bool read_class(struct parser *x, bool *set, bool in_brackets)
+static bool read_class(struct parser *x, struct pattern_set *set, bool in_brackets)
 {
     for (size_t i = 0; i < sizeof classes / sizeof *classes; i++) {
         const bool is_escape = x->at[0] == '\\' && (x->at[1] | 0x20) == classes[i].letter;
@@ -84,12 +98,14 @@ static bool read_class(struct parser *x, bool *set, bool in_brackets)
         if (!is_escape && !(in_brackets && take(x, classes[i].name)))
             continue;
         x->at += is_escape ? 2 : 0;
-        for (int c = 0; c < BYTES; c++) {
+        for (int c = 0; c < PATTERN_ASCII_END; c++) {
             bool is_member = false;
             for (const char *range = classes[i].ranges; *range; range += 2)
                 is_member |= c >= range[0] && c <= range[1];
-            set[c] |= is_member != negates;
+            set->begins[c] |= is_member != negates;
         }
+        if (negates)
+            add_range(x, set, PATTERN_ASCII_END, LAST_CODE);
         return true;
     }
     return false;
@@ -110,73 +126,101 @@ static bool escapes_in_brackets(const char *after)
     return *after == ']';
 }
 
-static uint8_t read_byte(struct parser *x, bool in_brackets)
+/* The byte of an escape such as \x41, or -1 if that is not at the front of the text. */
+static int hex_escape(const char *at)
+{
+    if (at[0] != '\\' || at[1] != 'x' || hex_digit(at[2]) < 0 || hex_digit(at[3]) < 0)
+        return -1;
+    return hex_digit(at[2]) * 16 + hex_digit(at[3]);
+}
+
+static bool names_high_byte(const char *at)
+{
+    while (*at && hex_escape(at) < PATTERN_ASCII_END)
+        at += 1 + (at[0] == '\\' && at[1]);
+    return *at;
+}
+
+static uint32_t read_literal(struct parser *x)
+{
+    uint32_t c;
+    x->at += pattern_decode(x->p, x->at, &c);
+    return c;
+}
+
+static uint32_t read_character(struct parser *x, bool in_brackets)
 {
     static const char letters[] = "tnrfve", controls[] = "\t\n\r\f\v\033";
     assert(*x->at);
+    const int byte = hex_escape(x->at);
+    x->at += byte >= 0 ? strlen("\\x41") : 0;
+    if (byte >= 0)
+        return (uint32_t)byte;
     if (!take(x, "\\"))
-        return (uint8_t)*x->at++;
-    if (x->at[0] == 'x' && hex_digit(x->at[1]) >= 0 && hex_digit(x->at[2]) >= 0) {
-        x->at += 3;
-        return (uint8_t)(hex_digit(x->at[-2]) * 16 + hex_digit(x->at[-1]));
-    }
+        return read_literal(x);
     if (is_one_of(*x->at, letters))
         return (uint8_t)controls[strchr(letters, *x->at++) - letters];
     if (!*x->at)
         x->error = "it ends with a backslash";
     else if (is_one_of(*x->at, "pP") && x->at[1] == '{')
         x->error = "Unicode classes are not supported; use \\S or a negated set";
+    else if (hex_digit(*x->at) >= 0 || ((*x->at | 0x20) >= 'a' && (*x->at | 0x20) <= 'z'))
+        x->error = "this escape is not supported; write the character itself, \\x41, or \\\\ for a "
+                   "backslash";
     if (x->error || (in_brackets && !escapes_in_brackets(x->at)))
         return '\\';
-    return (uint8_t)*x->at++;
+    return read_literal(x);
 }
 
-/* In POSIX, [.a.] and [=a=] are other ways to write a byte within brackets. */
-static uint8_t read_member(struct parser *x)
+/* In POSIX, [.a.] and [=a=] are other ways to write a character within brackets. */
+static uint32_t read_member(struct parser *x)
 {
     const char *at = x->at;
     if (at[0] != '[' || !is_one_of(at[1], ":.="))
-        return read_byte(x, true);
+        return read_character(x, true);
     if (at[1] != ':' && at[2] && at[3] == at[1] && at[4] == ']')
         x->at += strlen("[.a.]");
     else
-        x->error = "expected a class such as [:digit:], or one byte as in [.-.]";
+        x->error = "expected a class such as [:digit:], or one ASCII character as in [.-.]";
     return (uint8_t)at[2];
 }
 
-static void read_brackets(struct parser *x, bool *set)
+static void read_brackets(struct parser *x, struct pattern_set *set)
 {
     for (bool is_first = true; !x->error && (is_first || !take(x, "]")); is_first = false) {
         if (!*x->at) {
             x->error = "a [ is not closed";
         } else if (!read_class(x, set, true)) {
-            const uint8_t low = read_member(x);
-            const bool is_range = x->at[0] == '-' && x->at[1] && x->at[1] != ']';
+            const uint32_t low = read_member(x);
+            const bool is_range = !x->error && x->at[0] == '-' && x->at[1] && x->at[1] != ']';
             x->at += is_range;
-            const uint8_t high = is_range ? read_member(x) : low;
-            if (high < low)
+            const uint32_t high = is_range ? read_member(x) : low;
+            if (!x->error && high < low)
                 x->error = "a range ends before it starts";
-            for (int c = low; c <= high; c++)
-                set[c] = true;
+            add_range(x, set, low, high);
         }
     }
 }
 
 static void read_set(struct parser *x)
 {
-    bool *set = muster_memory_take(&x->p->memory, BYTES * sizeof *set);
-    bool negates = take(x, "[^");
-    if (negates || take(x, "["))
+    struct pattern_set *set = muster_memory_take(&x->p->memory, sizeof *set);
+    bool *begins = set->begins;
+    set->ignores_case = x->ignores_case;
+    set->negates = take(x, "[^");
+    if (set->negates || take(x, "[")) {
         read_brackets(x, set);
-    else if (take(x, "."))
-        negates = true;
-    else if (!read_class(x, set, false))
-        set[read_byte(x, false)] = true;
+    } else if (take(x, ".")) {
+        set->negates = true;
+    } else if (!read_class(x, set, false)) {
+        const uint32_t c = read_character(x, false);
+        add_range(x, set, c, c);
+    }
     for (int c = 'a'; x->ignores_case && c <= 'z'; c++)
-        set[c] = set[c - 0x20] = set[c] || set[c - 0x20];
-    for (int c = 0; negates && c < BYTES; c++)
-        set[c] = !set[c];
-    emit(x, PATTERN_BYTE, 0);
+        begins[c] = begins[c - 0x20] = begins[c] || begins[c - 0x20];
+    for (int c = 0; (set->negates || set->ranges) && c <= UINT8_MAX; c++)
+        begins[c] = c >= PATTERN_ASCII_END || begins[c] != set->negates;
+    emit(x, PATTERN_SET, 0);
     x->p->step[x->p->steps - 1].set = set;
 }
 
@@ -188,7 +232,7 @@ static void repeat(struct parser *x, uint32_t start, uint32_t min, uint32_t max,
     struct muster_pattern *p = x->p;
     const uint32_t size = p->steps - start, copies = max != UNBOUNDED ? max : min > 0 ? min : 1;
     if (start + (uint64_t)copies * (size + 1) > STEPS_MAX)
-        x->error = "its counts are too large; use * or + instead of a large count";
+        x->error = TOO_LARGE;
     if (x->error || size == 0)
         return;
     struct muster_memory scratch = {0};
@@ -223,7 +267,7 @@ static uint32_t read_count(struct parser *x, uint32_t absent)
 /* A brace that starts no count is itself, as in a pattern for JSON. */
 static bool is_quantifier(const char *at)
 {
-    return is_one_of(at[0], "*+?") || (at[0] == '{' && is_one_of(at[1], "0123456789,"));
+    return is_one_of(at[0], "*+?") || (at[0] == '{' && is_one_of(at[1], DIGITS ","));
 }
 
 static void read_quantifier(struct parser *x, uint32_t start)
@@ -233,8 +277,10 @@ static void read_quantifier(struct parser *x, uint32_t start)
     if (kind == '{') {
         min = read_count(x, 0);
         max = take(x, ",") ? read_count(x, UNBOUNDED) : min;
-        if (!take(x, "}") || max < min)
-            x->error = "expected a count such as {2} or {2,5}";
+        if (!take(x, "}"))
+            x->error = is_one_of(*x->at, DIGITS) ? TOO_LARGE : "expected a count such as {2,5}";
+        else if (max < min)
+            x->error = "the minimum of a count exceeds its maximum";
     }
     /* A fixed count has nothing to be lazy about, so x{2}? is optional, as in POSIX. */
     const bool is_lazy = min != max && take(x, "?");
@@ -253,7 +299,8 @@ static void read_group(struct parser *x)
     const bool captures = !folds && !take(x, "?:");
     x->ignores_case |= folds;
     if (*x->at == '?')
-        x->error = "lookaround and named groups are not supported, only (?:...) and (?i)";
+        x->error = "lookaround, named groups and flags other than (?i) are not supported; use "
+                   "(...) or (?:...)";
     x->p->groups += captures;
     const uint32_t slot = 2 * (uint32_t)x->p->groups;
     emit(x, captures ? PATTERN_SAVE : PATTERN_JUMP, slot);
@@ -273,7 +320,9 @@ static void read_backreference(struct parser *x)
     const uint32_t group = (uint32_t)(x->at[1] - '0');
     x->at += 2;
     if (!(x->closed_groups >> group & 1))
-        x->error = "a backreference such as \\1 must come after its group";
+        x->error = "a backreference such as \\1 must come after a group with that number";
+    else if (is_one_of(*x->at, DIGITS) && 10 * group + (uint32_t)(*x->at - '0') <= x->p->groups)
+        x->error = "a backreference can only name the first nine groups; use (?:...) for others";
     x->p->referenced |= 1U << group;
     emit(x, x->ignores_case ? PATTERN_AGAIN_ANY_CASE : PATTERN_AGAIN, 2 * group);
 }
@@ -325,11 +374,14 @@ bool muster_pattern_compile(struct muster_pattern *p, const char *text)
 {
     struct parser x = {.p = p, .at = text};
     assert(strlen(text) <= MUSTER_PATTERN_MAX);
-    *p = (struct muster_pattern){0};
+    *p = (struct muster_pattern){.is_bytewise = names_high_byte(text)};
     read_alternatives(&x, false);
     emit(&x, PATTERN_MATCH, 0);
     if (x.error) {
-        (void)snprintf(p->error, sizeof p->error, "%s", x.error);
+        size_t column = 1;
+        for (const char *at = text; at < x.at; at += muster_utf8_length(at, (size_t)(x.at - at)))
+            column++;
+        (void)snprintf(p->error, sizeof p->error, "near character %zu, %s", column, x.error);
         muster_memory_free(&p->memory);
         return false;
     }

@@ -2,12 +2,14 @@
 /* Tells whether a compiled pattern (pattern.h) can match within one line. */
 #include "sim/match/pattern.h"
 
+#include "sim/supervisor/line_ends.h"
+
 #include <limits.h>
 
-static bool allows_other_byte(const bool *set)
+static bool allows_other_byte(const struct pattern_set *set)
 {
     for (int byte = 1; byte <= UCHAR_MAX; byte++)
-        if (set[byte] && byte != '\n')
+        if (set->begins[byte] && muster_line_keeps((char)byte))
             return true;
     return false;
 }
@@ -21,7 +23,7 @@ bool muster_pattern_spans_lines(struct muster_pattern *p)
         const struct pattern_step *step = &p->step[at];
         if (step->operation == PATTERN_MATCH)
             return false;
-        if (is_seen[at] || (step->operation == PATTERN_BYTE && !allows_other_byte(step->set)))
+        if (is_seen[at] || (step->operation == PATTERN_SET && !allows_other_byte(step->set)))
             continue;
         is_seen[at] = true;
         open[count++] = at + step->next;

@@ -4,6 +4,7 @@
  * With backreferences, that holds only while the groups that they name are the same. */
 #include "sim/match/pattern.h"
 
+#include "sim/match/letter_case.h"
 #include "trace/inline_xxhash.h"
 
 #include <assert.h>
@@ -75,14 +76,9 @@ static bool visit(struct muster_pattern *p, uint32_t branch, regoff_t at)
     return *byte != before;
 }
 
-static bool is_letter(char c)
-{
-    return (c | 0x20) >= 'a' && (c | 0x20) <= 'z';
-}
-
 static bool is_word(char c)
 {
-    return c == '_' || (c >= '0' && c <= '9') || is_letter(c);
+    return c == '_' || (c >= '0' && c <= '9') || ((c | 0x20) >= 'a' && (c | 0x20) <= 'z');
 }
 
 static bool holds(uint32_t assertion, const char *line, regoff_t at)
@@ -102,14 +98,41 @@ static bool holds(uint32_t assertion, const char *line, regoff_t at)
     }
 }
 
+static bool is_within(const struct muster_pattern *p, uint32_t c, uint32_t low, uint32_t high,
+                      bool ignores_case)
+{
+    return (c >= low && c <= high) ||
+           (ignores_case && !(p->is_bytewise && c >= PATTERN_ASCII_END) &&
+            muster_any_case_is_within(c, low, high));
+}
+
+/* Move `at` past a member of a set. False if none is there. */
+static bool take_member(const struct muster_pattern *p, const struct pattern_set *set, regoff_t *at)
+{
+    uint32_t c = (uint8_t)p->line[*at];
+    if (c == 0 || !set->begins[c])
+        return false;
+    if (c < PATTERN_ASCII_END) {
+        ++*at;
+        return true;
+    }
+    *at += pattern_decode(p, p->line + *at, &c);
+    const struct pattern_range *r = set->ranges;
+    while (r && !is_within(p, c, r->low, r->high, set->ignores_case))
+        r = r->next;
+    return (r != NULL) != set->negates;
+}
+
 /* Move `at` past the text of a backreference. False if it is not there, or its group is unset. */
 static bool take_again(struct muster_pattern *p, const struct pattern_step *s, regoff_t *at)
 {
     const regoff_t *group = &p->slot[s->argument];
-    for (regoff_t i = group[0]; i < group[1]; i++) {
-        const int fold = s->operation == PATTERN_AGAIN_ANY_CASE && is_letter(p->line[i]) ? 0x20 : 0;
+    for (regoff_t i = group[0]; i < group[1];) {
+        uint32_t wanted, c;
         p->needs_more |= !p->line[*at] && s->is_captured;
-        if ((p->line[(*at)++] | fold) != (p->line[i] | fold))
+        i += pattern_decode(p, p->line + i, &wanted);
+        *at += pattern_decode(p, p->line + *at, &c);
+        if (!is_within(p, c, wanted, wanted, s->operation == PATTERN_AGAIN_ANY_CASE))
             return false;
     }
     return group[1] >= 0;
@@ -120,9 +143,9 @@ static bool follow(struct muster_pattern *p, const struct pattern_step *s, regof
 {
     for (;; s += s->next) {
         switch (s->operation) {
-        case PATTERN_BYTE:
+        case PATTERN_SET:
             p->needs_more |= !p->line[at] && s->is_captured;
-            if (!p->line[at] || !s->set[(uint8_t)p->line[at++]])
+            if (!take_member(p, s->set, &at))
                 return false;
             break;
         case PATTERN_BRANCH:
@@ -179,14 +202,17 @@ static bool match_at(struct muster_pattern *p, regoff_t start)
 static bool search(struct muster_pattern *p, regoff_t from)
 {
     assert(from >= 0 && (size_t)from <= p->size);
-    const bool *first = p->step[0].set;
+    const struct pattern_set *first = p->step[0].set;
     for (size_t i = 0; i < 2 * (p->groups + 2); i++)
         p->slot[i] = -1;
     if (p->visited) /* branches here led to the previous match; all later ones lead nowhere */
         memset(p->visited + (size_t)from * row_size(p), 0, row_size(p));
-    for (regoff_t at = from; (size_t)at <= p->size; at++)
-        if ((!first || first[(uint8_t)p->line[at]]) && match_at(p, at))
+    for (regoff_t at = from; (size_t)at <= p->size;) {
+        uint32_t c = (uint8_t)p->line[at];
+        if ((!first || first->begins[c]) && match_at(p, at))
             return true;
+        at += c < PATTERN_ASCII_END ? 1 : pattern_decode(p, p->line + at, &c);
+    }
     return false;
 }
 

@@ -57,8 +57,8 @@ def test_only_the_last_attempt_counts(project):
 
 @pytest.mark.parametrize('before', [3, 7, 20])
 def test_an_id_at_the_seam_of_a_long_line_counts_once(project, before):
-    """muster gets such a line in parts of 1 MiB."""
-    read = f'head -c {2**20 - before} /dev/zero | tr "\\0" .; xargs </ids'
+    """muster gets such a line in parts of 8 MiB."""
+    read = f'head -c {2**23 - before} /dev/zero | tr "\\0" .; xargs </ids'
     project.passes('run', scenario(project, read, []))
 
 

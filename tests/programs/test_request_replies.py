@@ -188,7 +188,7 @@ def test_a_command_that_only_gets_an_error_page_fails(project):
     assert "the reply lacks 'saved'" in failure(project, file)
 
 
-@pytest.mark.parametrize('reply, message', [('(', 'no POSIX extended'), ('a\nb', 'within one line'),
+@pytest.mark.parametrize('reply, message', [('(', 'not a valid reg'), ('a\nb', 'within one line'),
                                             ({'ok': True}, 'expected')])
 def test_a_bad_reply_is_rejected(project, reply, message):
     for load in command(reply=reply), {'write': {'url': FORM, 'reply': reply},
@@ -199,7 +199,7 @@ def test_a_bad_reply_is_rejected(project, reply, message):
 def test_a_variable_can_make_a_reply_bad(project):
     file = scenario(project, command(reply='$OPEN'), OK,
                     groups={'client': {'idle': True, 'after': ['app'], 'env': {'OPEN': '('}}})
-    assert "the `reply` '$OPEN' is no POSIX" in failure(project, file)
+    assert "the `reply` '$OPEN' is not a valid" in failure(project, file)
 
 
 APP = r'''

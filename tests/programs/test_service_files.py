@@ -21,8 +21,8 @@ class Mistakes(RealCase):
                 ({"run": None}, "'run'"),
                 ({"lead": {}}, "did you mean 'leads'"),
                 ({"leads": {"output": "a", "key": "b"}}, "exactly one of"),
-                ({"leads": {"output": "(a"}}, "no POSIX extended regular expression"),
-                ({"leads": {"output": r"(a\1)"}}, "must come after its group"),
+                ({"leads": {"output": "(a"}}, "near character 3, a ( is not closed"),
+                ({"leads": {"output": r"(a\1)"}}, "must come after a group"),
                 ({"leads": {"output": "((a{200}b){200}c){200}d"}}, "counts are too large"),
                 ({"leads": {"key": "a", "until": "b"}}, "'until' belongs to 'output'"),
                 ({"leads": {"url": "leader"}}, "such as /leader"),
@@ -100,6 +100,13 @@ class Mistakes(RealCase):
         self.write("")
         for command in ("fuzz", "shrink"):
             self.assertIn("`time: virtual`", self.muster(64, command, "x.yaml"))
+
+
+class Lines(RealCase):
+    def test_a_long_line_after_a_carriage_return_is_matched_whole(self):
+        self.write(r"printf 'loading\rS%040000dBAD\r\n' 0; sleep 600",
+                   {"events": {"bad": "^S0{40000}BAD$"}}, never=["bad"])
+        self.assertIn("forbidden", self.play(1))
 
 
 class Checker(RealCase):

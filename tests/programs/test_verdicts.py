@@ -145,6 +145,39 @@ class Patterns(VerdictCase):
             self.write("idle", {"events": {"seen": pattern}})
             self.assertIn("regular expression", self.play(65))
 
+    def test_an_unknown_escape_is_not_taken_for_its_letter(self):
+        for pattern in (r"\u00e9", r"\x{e9}", r"\033", r"\Qa\E", r"(a)\g1", r"[^\u0000-\u007f]",
+                        "(a)" * 10 + r"\10"):
+            self.write("idle", {"events": {"seen": pattern}})
+            self.assertRegex(self.muster(65, "lint", "x.yaml"), "escape is not|first nine")
+
+    def test_characters_are_matched_whole(self):
+        cases = [("^caf([éè])$", "café", "é"), ("^(.)!$", "日!", "日"), ("^a(é?)b$", "ab", ""),
+                 ("^(é{2})$", "éé", "éé"), (r"^_(.)\1$", "_😀😀", "😀"), ("^([✗✘]) t", "✗ t", "✗"),
+                 ("(?i)^(ошибка)", "ОШИБКА", "ОШИБКА"), (r"(?i)^(σ)\1\1$", "ςΣσ", "ς"),
+                 ("^=.*?([^=é])", "=éà", "à"), ("^:[^а-я]*([а-я]+)", ":é ü да", "да"),
+                 (r"^(\xc3\xbc)ber", "über", "ü"), (r"^;(\W)\S$", ";→ß", "→")]
+        script = "".join(f"echo {shlex.quote(line)}; " for _, line, _ in cases)
+        self.write(script + "idle", {"events": {f"e{i}": c[0] for i, c in enumerate(cases)}})
+        self.play(0)
+        for i, (pattern, _, expected) in enumerate(cases):
+            found = [r.get("data", "").encode("latin-1") for r in self.records(f"e{i}")]
+            self.assertEqual(found, [expected.encode()], pattern)
+        self.assertEqual(self.captures("([^é])", "echo éé"), [])
+        self.assertEqual(len(self.captures("^café$", r"printf 'caf\351\n'")), 1)
+
+    def test_a_carriage_return_ends_a_line(self):
+        script = r"printf 'loading\rERROR disk\r\n\r\n\rERROR again\r'; sleep 0.1; printf '\nok\n'"
+        self.assertEqual(self.captures(r"^ERROR\b(.*)", script), [" disk", " again"])
+        self.assertEqual(self.printed(), ["loading", "ERROR disk", "", "ERROR again", "ok"])
+
+    @pytest.mark.ci
+    def test_a_line_is_matched_whole_or_stops_the_run(self):
+        for size, code, text in (1_500_000, 1, "forbidden"), (9_000_000, 2, "more than 8 MiB"):
+            self.write(f"printf S; head -c {size} /dev/zero | tr '\\0' x; echo BAD; idle",
+                       {"events": {"bad": "^S.*BAD"}}, never=["bad"])
+            self.assertIn(text, self.play(code))
+
     def test_large_counts_are_cheap(self):
         for pattern in r"<(x{2,32767})>", r"<(x{0,9995})>\1", r"(\b){300}<\1":
             self.write("echo 'a<xx>xx'; idle", {"events": {"seen": pattern}})

@@ -69,7 +69,7 @@ static void run_program(struct muster_world *w, const char *trace, uv_loop_t *lo
     const bool is_expected = muster_world_scenario(w)->expect_failure == &muster_service_check;
     const enum muster_failure_cause broken =
         is_expected ? MUSTER_CAUSE_UNMET : MUSTER_CAUSE_VIOLATION;
-    const int error = child_start(&child, loop, &options);
+    const int error = child_start(&child, loop, memory, &options);
     if (error == -EAGAIN || error == -EMFILE || error == -ENFILE || error == -ENOMEM)
         muster_outside_fail(w, MUSTER_CAUSE_MACHINE, "machine",
                             "the host lacks processes, descriptors or memory to start `check`");

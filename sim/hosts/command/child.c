@@ -2,9 +2,9 @@
 /* Programs that a run starts: see child.h. */
 #include "sim/hosts/command/child.h"
 
-#include "config/yaml/memory.h"
 #include "sim/hosts/command/guard.h"
 #include "sim/hosts/command/output/command_excerpt.h"
+#include "sim/supervisor/line_ends.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -74,7 +74,8 @@ static int spawn(pid_t *pid, const struct child_options *o, int output)
     return error;
 }
 
-int child_start(struct child *c, uv_loop_t *loop, const struct child_options *options)
+int child_start(struct child *c, uv_loop_t *loop, struct muster_memory *memory,
+                const struct child_options *options)
 {
     int output[2];
     pid_t pid;
@@ -90,7 +91,9 @@ int child_start(struct child *c, uv_loop_t *loop, const struct child_options *op
     }
     c->pid = pid;
     c->output = watch_open(loop, output[0], NULL, NULL);
+    c->line = c->line ? c->line : muster_memory_take(memory, MUSTER_LINE_MAX + 2);
     c->used = 0;
+    c->after_return = false;
     c->last[0] = 0;
     return 0;
 }
@@ -166,9 +169,9 @@ size_t child_read(struct child *c, void (*on_line)(void *cookie, const char *lin
     char bytes[PIPE_SIZE];
     const ssize_t size = c->output ? read(watch_fd(c->output), bytes, sizeof bytes) : -1;
     for (ssize_t i = 0; i < size; i++) {
-        if (bytes[i] != '\n' && bytes[i] != '\r' && bytes[i] != 0)
+        if (muster_line_keeps(bytes[i]))
             c->line[c->used++] = bytes[i];
-        if (bytes[i] == '\n' || c->used == CHILD_LINE_MAX)
+        if (muster_line_ends(bytes[i], c->used == 0, &c->after_return) || c->used > MUSTER_LINE_MAX)
             end_line(c, on_line, cookie);
     }
     if (size == 0 && c->used > 0)

@@ -3,9 +3,9 @@
 #ifndef MUSTER_REAL_CHILD_H
 #define MUSTER_REAL_CHILD_H
 
+#include "config/yaml/memory.h"
 #include "sim/hosts/command/sockets.h"
 
-#define CHILD_LINE_MAX 8192 /* a longer line is split */
 #define CHILD_END_ROOM 64
 #define CHILD_EXTRA_FD 3
 
@@ -14,7 +14,8 @@ struct child {
     pid_t pid;            /* of the group's first process; 0: none runs */
     struct watch *output; /* standard output and error; null: closed */
     size_t used;          /* bytes of `line` that have come without its end */
-    char line[CHILD_LINE_MAX + 1];
+    char *line;           /* has room for a 0 after them */
+    bool after_return;
     char last[400]; /* the last line that was not empty; a cut is marked */
 };
 
@@ -26,8 +27,10 @@ struct child_options {
     int extra_fd;                 /* becomes its CHILD_EXTRA_FD; 0: none */
 };
 
-/* Standard input is /dev/null. Its output wakes the loop. Returns 0, or -errno. */
-int child_start(struct child *c, uv_loop_t *loop, const struct child_options *options);
+/* Standard input is /dev/null. Its output wakes the loop. The first start takes `line` from
+ * *memory. Returns 0, or -errno. */
+int child_start(struct child *c, uv_loop_t *loop, struct muster_memory *memory,
+                const struct child_options *options);
 /* Send a signal to the group, if it runs. */
 void child_signal(const struct child *c, int number);
 /* Whether the first process has ended. Its output can still be read. */

@@ -171,7 +171,7 @@ static void start_server(struct servers *x, uint32_t instance, bool from_dump)
         (void)unlink(i->dump); /* replication has left it there */
     i->mode = MUSTER_REDIS_MASTER;
     i->master = MUSTER_ANY;
-    const int error = child_start(&i->child, &x->run->loop, &options);
+    const int error = child_start(&i->child, &x->run->loop, &x->run->memory, &options);
     if (error)
         run_give_up(x->run, "cannot start '%s': %s", x->program, strerror(-error));
     else

@@ -140,8 +140,9 @@ static void start(void *self, uint32_t p, uint64_t flags)
     (void)run_record(run, &started);
     service_matches_see(&s->leaders.matches, run->world, p, MUSTER_IN_START);
     service_incarnation_begin(&m->incarnations, run->world);
+    struct child *child = &run->member[p].child;
     const int error =
-        e.is_too_long ? -E2BIG : child_start(&run->member[p].child, &run->loop, &options);
+        e.is_too_long ? -E2BIG : child_start(child, &run->loop, &run->memory, &options);
     if (error) {
         service_not_executed(run->world, p, "service_runs");
         fail(m, EVIDENCE(CANNOT_RUN), "cannot start '%s' in '%s': %s", options.words[0],
@@ -195,7 +196,8 @@ static void on_line(void *cookie, const char *line)
             name_of(m), LINES_A_SECOND, line);
         return;
     }
-    service_note(m, MUSTER_SERVICE_PRINTED, text);
+    for (size_t at = 0; at == 0 || at < text.size; at += SERVICE_RECORDED_MAX)
+        service_note(m, MUSTER_SERVICE_PRINTED, service_recorded_part(text, at));
     service_exit_quote_add(&m->life.quote, line, boot_time());
     match_line(m, line, false);
 }

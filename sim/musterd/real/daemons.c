@@ -123,7 +123,7 @@ static void start(void *self, uint32_t p, uint64_t flags)
     d->health[0] = 0; /* the file may have been lost with the disk */
     update_health(x, p);
     write_daemon_config(run, p, flags & MUSTER_START_BOOTSTRAP);
-    const int error = child_start(&run->member[p].child, &run->loop, &options);
+    const int error = child_start(&run->member[p].child, &run->loop, &run->memory, &options);
     if (error)
         run_give_up(run, "cannot start '%s': %s", x->musterd, strerror(-error));
 }

@@ -238,8 +238,8 @@ static const char *load_pattern(const struct muster_doc *mapping, const char *ke
         muster_pattern_free(&compiled);
         return node->text;
     }
-    muster_refuse(d, node->mark,
-                  "'%.60s' is no POSIX extended regular expression: %s", pattern, compiled.error);
+    muster_refuse(d, node->mark, "'%.60s' is not a valid regular expression: %s", pattern,
+                  compiled.error);
     return NULL;
 }
 

@@ -156,7 +156,8 @@ static void demand_one_line(struct muster_world *w, const struct muster_doc *pat
     if (muster_pattern_spans_lines(&compiled))
         muster_fail_unless(w, false,
                            "the event '%s' is forbidden, but cannot occur: its pattern needs a "
-                           "line break, and each line is matched alone; match only one of them",
+                           "line break, CR or NUL, and each line is matched alone, without them; "
+                           "match only one line",
                            pattern->key);
     muster_pattern_free(&compiled);
 }

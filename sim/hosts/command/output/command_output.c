@@ -7,6 +7,8 @@
 #include "sim/hosts/command/output/crash_identity.h"
 #include "sim/judge/allowed.h"
 #include "sim/match/pattern.h"
+#include "sim/supervisor/line_ends.h"
+#include "sim/world/limit_reached.h"
 #include "sim/world/observe/goals.h"
 #include "sim/world/world_inside.h"
 
@@ -293,6 +295,12 @@ void service_matcher_read(struct service_matcher *m, struct service_line line, s
     struct service_stream *s = &m->stream[line.stream];
     const size_t size = strlen(line.text);
     m->warning = NULL;
+    if (size > MUSTER_LINE_MAX && m->count > 0 &&
+        m->pattern[m->count - 1].note != MUSTER_SERVICE_READY)
+        muster_limit_reached(m->forbidden.world,
+                             "patterns cannot judge a line of more than %d MiB, such as '%.40s'; "
+                             "print shorter lines, or write that output to a file",
+                             MUSTER_LINE_MAX >> 20, line.text);
     for (uint32_t i = 0; i < m->count; i++)
         m->pattern[i].known = 0;
     if (s->unfinished && strncmp(line.text, s->unfinished, strlen(s->unfinished)) == 0)

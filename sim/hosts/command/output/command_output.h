@@ -7,6 +7,7 @@
 #include "sim/hosts/command/output/forbidden_lines.h"
 
 #define SERVICE_UNFINISHED_MAX   3 /* streams */
+#define SERVICE_RECORDED_MAX     32768 /* bytes; a longer line takes several records */
 #define SERVICE_AMBIGUOUS        "a line matches both `leads.output` and `leads.until`"
 #define SERVICE_AMBIGUOUS_REMEDY "; the later match wins, so narrow the patterns"
 #define SERVICE_STUCK "a capture waited for the rest of its line; end each line, and flush it"
@@ -17,6 +18,14 @@ struct service_line {
     bool is_unfinished; /* it has no newline yet, and may come again with more text */
     muster_time time;
 };
+
+/* What one record holds of a line, from an offset on. */
+static inline struct muster_bytes service_recorded_part(struct muster_bytes line, size_t at)
+{
+    const size_t left = line.size - at;
+    return (struct muster_bytes){line.at + at,
+                                 left < SERVICE_RECORDED_MAX ? left : SERVICE_RECORDED_MAX};
+}
 
 /* The record has no process yet, and is valid during the call. */
 typedef void (*service_found)(void *cookie, const struct muster_record *r);
@@ -49,7 +58,8 @@ void service_matcher_open(struct service_matcher *m, const struct muster_service
                           struct muster_world *w, uint32_t node);
 void service_matcher_close(struct service_matcher *m);
 /* Call `found` with a note for each match in a line, from left to right, and only once for a line
- * that comes again. In an unfinished line, a match is withheld if its captures could still grow. */
+ * that comes again. In an unfinished line, a match is withheld if its captures could still grow.
+ * A part of a line is a resource limit, unless `ready` is the only pattern. */
 void service_matcher_read(struct service_matcher *m, struct service_line line, service_found found,
                           void *cookie);
 

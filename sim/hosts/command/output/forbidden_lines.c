@@ -5,10 +5,10 @@
 #include "config/yaml/fields.h"
 #include "sim/judge/expect/forbidden_events.h"
 #include "sim/match/pattern.h"
+#include "sim/supervisor/line_ends.h"
 #include "sim/world/observe/goals.h"
 
 #define OWNER_SIZE 64
-#define LINE_SIZE  4096 /* the rest of a longer line in a file is not matched */
 
 struct foreign_pattern {
     struct foreign_pattern *next;
@@ -48,21 +48,24 @@ bool forbidden_lines_apply(const struct muster_scenario *s, const struct muster_
 static bool has_match(const char *pattern, FILE *in)
 {
     struct muster_pattern compiled;
-    char line[LINE_SIZE];
+    struct muster_memory memory = {0};
+    char *line = muster_memory_take(&memory, MUSTER_LINE_MAX + 1);
     size_t size = 0;
     bool found = false;
     if (!muster_pattern_compile(&compiled, pattern))
         muster_memory_short(); /* the loader has compiled it, too */
     for (int byte = '\n'; !found && byte != EOF && (byte = getc(in)) != 0;) {
-        if (byte == '\n' || byte == EOF) {
+        const bool is_text = byte != EOF && muster_line_keeps((char)byte);
+        if (is_text)
+            line[size++] = (char)byte;
+        if (!is_text || size == MUSTER_LINE_MAX) {
             line[size] = 0;
             found = size > 0 && muster_pattern_first(&compiled, line);
             size = 0;
-        } else if (byte != '\r' && size + 1 < sizeof line) {
-            line[size++] = (char)byte;
         }
     }
     muster_pattern_free(&compiled);
+    muster_memory_free(&memory);
     return found;
 }
 

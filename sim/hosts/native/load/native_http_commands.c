@@ -16,6 +16,7 @@
 #include "sim/os/external_tool.h"
 #include "sim/scenario/stored/credentials.h"
 #include "sim/supervisor/clients.h"
+#include "sim/supervisor/line_ends.h"
 #include "sim/world/observe/goals.h"
 #include "sim/world/world_inside.h"
 #include "trace/clue_topics.h"
@@ -58,6 +59,7 @@ struct native_request {
     bool has_sent;
     char *output;
     size_t used, size;
+    bool after_return;
 };
 
 /* A successful `workload.write`. It lives in the run's memory. */
@@ -141,7 +143,7 @@ static const char *set_reply(struct native_request *r, const struct muster_doc *
         return NULL;
     const char *text = TEXT(r, "%s", expand(e, reply->text));
     if (!muster_pattern_compile(&r->pattern, text))
-        return TEXT(r, "with its variables, the `reply` '%.60s' is no POSIX extended regular "
+        return TEXT(r, "with its variables, the `reply` '%.60s' is not a valid regular "
                        "expression: %s", reply->text, r->pattern.error);
     r->reply = text;
     return NULL;
@@ -236,9 +238,13 @@ static void on_body(void *cookie, const char *data, size_t size)
         char *larger = muster_memory_take(&r->memory, r->size);
         r->output = r->used ? memcpy(larger, r->output, r->used) : larger;
     }
-    for (size_t i = 0; i < size; i++) /* as in a program's output */
-        if (data[i] != 0 && data[i] != '\r')
+    for (size_t i = 0; i < size; i++) { /* as in a program's output */
+        const bool is_empty = r->used == 0 || r->output[r->used - 1] == '\n';
+        if (muster_line_ends(data[i], is_empty, &r->after_return))
+            r->output[r->used++] = '\n';
+        else if (muster_line_keeps(data[i]))
             r->output[r->used++] = data[i];
+    }
     r->output[r->used] = 0;
 }
 
@@ -481,7 +487,7 @@ void native_http_validate(const struct muster_doc *command, struct muster_diagno
     else if (muster_pattern_compile(&compiled, text))
         muster_pattern_free(&compiled);
     else
-        muster_refuse(d, reply->mark, "'%.60s' is no POSIX extended regular expression: %s", text,
+        muster_refuse(d, reply->mark, "'%.60s' is not a valid regular expression: %s", text,
                       compiled.error);
 }
 

@@ -5,13 +5,14 @@
 #include "sim/history/op_recorder.h"
 #include "sim/history/operations.h"
 #include "sim/history/workload.h"
+#include "sim/supervisor/line_ends.h"
 #include "sim/supervisor/node_files.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 
 #define DIGITS_MAX  9
-#define LINE_PART   (1 << 19) /* bytes; a line this long may continue in the next event */
+#define LINE_PART   (MUSTER_LINE_MAX + 1) /* bytes; such a line may continue in the next event */
 #define HTTP_STATUS "HTTP status " /* how a request begins to print such a failure */
 
 /* It is out of the queue, even if the command fails later. Returns whether that is new. */

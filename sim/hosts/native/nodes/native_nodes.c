@@ -28,7 +28,6 @@
 #define DISK_POLL      (100 * MUSTER_MILLISECOND)
 #define ASSERTION      "{\"antithesis_assert\""
 #define LINES_A_SECOND 2000000 /* printing takes no time, so an endless loop must be stopped */
-#define RECORDED_MAX   32768 /* bytes; a longer line takes several records */
 
 static struct native_node *node_of(void *self, uint32_t node)
 {
@@ -142,9 +141,9 @@ static void on_side_match(void *cookie, const struct muster_record *r)
 
 static void record_line(struct native_node *n, const char *line, size_t size, uint64_t flags)
 {
-    for (size_t at = 0; at == 0 || at < size; at += RECORDED_MAX) {
-        const struct muster_bytes part = {(const uint8_t *)line + at,
-                                          size - at < RECORDED_MAX ? size - at : RECORDED_MAX};
+    for (size_t at = 0; at == 0 || at < size; at += SERVICE_RECORDED_MAX) {
+        const struct muster_bytes part =
+            service_recorded_part((struct muster_bytes){(const uint8_t *)line, size}, at);
         const uint16_t kind = MUSTER_EVENT_NOTE + MUSTER_SERVICE_PRINTED;
         struct muster_record r = {.kind = kind, .arg = {flags}, .data = part};
         if (n->config->is_test && at + part.size < size)
