@@ -317,11 +317,10 @@ static void load_members(struct loader *l, const struct muster_doc *cluster)
 
 static void load_cluster(struct loader *l, const struct muster_doc *root)
 {
-    const struct muster_doc none = {.kind = MUSTER_NODE_MAPPING, .mark = root->mark};
     const struct muster_doc *cluster =
         muster_field_part(muster_scenario_fields, root, "cluster", l->d);
     if (!cluster)
-        cluster = &none;
+        cluster = empty_mapping(l, root->mark);
     l->cluster = cluster;
     l->commands = muster_field_part(cluster_fields, cluster, "commands", l->d);
     load_process(l, cluster);

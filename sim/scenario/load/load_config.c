@@ -49,22 +49,27 @@ static void load_one(struct loader *l, const struct muster_doc *cluster,
     drop_repeats(l->d, messages);
 }
 
+const struct muster_doc *empty_mapping(struct loader *l, struct muster_mark mark)
+{
+    struct muster_doc *empty = muster_memory_take(&l->memory, sizeof *empty);
+    *empty = (struct muster_doc){.kind = MUSTER_NODE_MAPPING, .mark = mark};
+    return empty;
+}
+
 /* Groups name their own programs, so they need no `config`. */
 static const struct muster_doc *first_config(struct loader *l, const struct muster_doc *cluster)
 {
     const struct muster_doc *config = muster_field_value(cluster, "config");
     if (config || l->s->groups[l->s->group_count].count > 0)
         return config;
-    struct muster_doc *empty = muster_memory_take(&l->memory, sizeof *empty);
-    *empty = (struct muster_doc){.kind = MUSTER_NODE_MAPPING, .mark = cluster->mark};
-    return empty;
+    return empty_mapping(l, cluster->mark);
 }
 
 /* What stands in `configs` is merged over the first one. */
 static void load_others(struct loader *l, const struct muster_doc *cluster,
                         const struct muster_doc *first, const struct muster_reading *reading)
 {
-    const struct muster_doc none = {.kind = MUSTER_NODE_MAPPING, .mark = cluster->mark};
+    first = first ? first : empty_mapping(l, cluster->mark);
     const struct muster_doc *others = muster_field_value(cluster, "configs");
     if (others && muster_doc_expect(others, MUSTER_NODE_MAPPING, "a mapping under 'configs'", l->d))
         return;
@@ -72,14 +77,12 @@ static void load_others(struct loader *l, const struct muster_doc *cluster,
         if (l->s->config_count > MUSTER_CONFIGS_MAX) {
             COMPLAIN(l, one->key_mark, "more than %d configs beside the first", MUSTER_CONFIGS_MAX);
         } else if (muster_doc_is_null(one)) {
-            load_one(l, cluster, first ? first : &none, one->key);
+            load_one(l, cluster, first, one->key);
         } else if (muster_doc_expect(one, MUSTER_NODE_MAPPING, "a mapping such as {lease_ttl: 20s}",
                                      l->d) == 0) {
             const struct muster_doc *own = muster_config_overrides(l->s, one, &l->memory);
             const struct muster_doc *over = reading ? muster_config_include(own, reading) : own;
-            load_one(l, cluster,
-                     muster_doc_merge(first ? first : &none, over, NULL, &l->memory, l->d),
-                     one->key);
+            load_one(l, cluster, muster_doc_merge(first, over, NULL, &l->memory, l->d), one->key);
         }
     }
 }

@@ -104,6 +104,8 @@ void load_electorates(struct loader *l, const struct muster_doc *cluster);
 /* load_config.c: after the members and the process. */
 void load_groups(struct loader *l, const struct muster_doc *cluster);
 void load_configs(struct loader *l, const struct muster_doc *cluster);
+/* A stand-in for a mapping that is left out. It lives as long as the scenario. */
+const struct muster_doc *empty_mapping(struct loader *l, struct muster_mark mark);
 /* The document with the contents of the files that its configs include. */
 const struct muster_doc *inline_configs(struct loader *l, const struct muster_doc *root,
                                         const struct muster_system *system);
