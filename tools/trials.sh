@@ -40,7 +40,7 @@ trial() {
         echo "passed  $name ($(($(date +%s) - began)) s; $used s of processor time)"
     else
         failed=$((failed + 1))
-        tail -n 40 "$trial_log"
+        tail -n 150 "$trial_log"
         echo "FAILED  $name (exit $status)"
     fi
 }
