@@ -136,6 +136,7 @@ if has_supervisor
     'slurm': ['release', '../tools/test-slurm', []],
     'known-servers': ['release', '../tools/test-known-servers', []],
     'runtimes': ['release', '../tools/test-runtimes', []],
+    'sanitized-units': ['release', '../tools/test-sanitizers', ['--units']],
     'sanitized-supervisor': ['release', '../tools/test-sanitizers', ['--all', 'supervisor/test_*']],
   }
   foreach letters : ['a-c', 'd-e', 'f-h', 'i-q', 'r-s', 't-z'] # so that a fix repeats only some

@@ -10,11 +10,10 @@ cmocka_dep = declare_dependency(dependencies: cmocka,
   link_with: static_library('unit_test', '../lib/unit_test.c', dependencies: cmocka,
     include_directories: root_inc))
 
-# Allocations that fail. Blocks are counted, and a child that ends with exit 70 leaves some behind.
+# Allocations that fail. These tests replace malloc, so they cannot run with a sanitizer.
 short_memory_dep = declare_dependency(sources: files('../lib/short_memory.c'),
   dependencies: cc.find_library('dl', required: false),
   link_args: ['-Wl,--wrap=exit', '-Wl,--wrap=muster_arena_take', '-Wl,--wrap=muster_arena_reserve'])
-leaks_allowed = {'ASAN_OPTIONS': 'detect_leaks=0'}
 
 unit_programs = {
   'core': {
@@ -327,13 +326,13 @@ unit_programs = {
   'short_memory': {
     'directory': 'sim',
     'dependencies': [sim_dep, reports_dep, short_memory_dep],
-    'env': leaks_allowed,
+    'suite': 'own-malloc',
     'tests': ['short_memory'],
   },
   'short_memory_config': {
     'directory': 'core',
     'dependencies': [config_dep, short_memory_dep],
-    'env': leaks_allowed,
+    'suite': 'own-malloc',
     'tests': ['short_memory_config'],
   },
 }
@@ -400,7 +399,7 @@ if live_dep.found()
     'live_short_memory': {
       'directory': 'live',
       'dependencies': [live_dep, short_memory_dep],
-      'env': leaks_allowed,
+      'suite': 'own-malloc',
       'tests': ['short_memory_live'],
     },
   }
@@ -421,7 +420,8 @@ foreach program_name, program : unit_programs
     dependencies: [program['dependencies'], cmocka_dep], link_args: program.get('link_args', []))
   foreach name : program['tests']
     test(name, unit_exe, args: name,
-      suite: ['unit', name in slow_tests ? 'slow' : [], name in ci_tests ? 'ci' : []],
+      suite: ['unit', name in slow_tests ? 'slow' : [], name in ci_tests ? 'ci' : [],
+        program.get('suite', [])],
       timeout: 300, env: program.get('env', {}), depends: program.get('depends', []),
       workdir: meson.project_source_root())
   endforeach
