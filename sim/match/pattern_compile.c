@@ -330,7 +330,7 @@ static void read_backreference(struct parser *x)
 static void read_repeated_atom(struct parser *x)
 {
     const uint32_t start = x->p->steps;
-    if (x->at[0] == '\\' && is_one_of(x->at[1], "123456789"))
+    if (x->at[0] == '\\' && x->at[1] >= '1' && x->at[1] <= '9')
         read_backreference(x);
     else
         (take(x, "(") ? read_group : read_set)(x);
