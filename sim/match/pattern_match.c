@@ -106,21 +106,19 @@ static bool is_within(const struct muster_pattern *p, uint32_t c, uint32_t low, 
             muster_any_case_is_within(c, low, high));
 }
 
-/* Move `at` past a member of a set. False if none is there. */
-static bool take_member(const struct muster_pattern *p, const struct pattern_set *set, regoff_t *at)
+/* The bytes of the member of a set that is at the front of a text; 0 if none is. */
+static int member_size(const struct muster_pattern *p, const struct pattern_set *set,
+                       const char *text)
 {
-    uint32_t c = (uint8_t)p->line[*at];
-    if (c == 0 || !set->begins[c])
-        return false;
-    if (c < PATTERN_ASCII_END) {
-        ++*at;
-        return true;
-    }
-    *at += pattern_decode(p, p->line + *at, &c);
+    const uint8_t byte = (uint8_t)*text;
+    if (byte < PATTERN_ASCII_END || !set->begins[byte])
+        return byte != 0 && set->begins[byte];
+    uint32_t c;
+    const int size = pattern_decode(p, text, &c);
     const struct pattern_range *r = set->ranges;
     while (r && !is_within(p, c, r->low, r->high, set->ignores_case))
         r = r->next;
-    return (r != NULL) != set->negates;
+    return (r != NULL) != set->negates ? size : 0;
 }
 
 /* Move `at` past the text of a backreference. False if it is not there, or its group is unset. */
@@ -145,8 +143,10 @@ static bool follow(struct muster_pattern *p, const struct pattern_step *s, regof
         switch (s->operation) {
         case PATTERN_SET:
             p->needs_more |= !p->line[at] && s->is_captured;
-            if (!take_member(p, s->set, &at))
+            const int size = member_size(p, s->set, p->line + at);
+            if (size == 0)
                 return false;
+            at += size;
             break;
         case PATTERN_BRANCH:
             if (!visit(p, s->argument, at))
@@ -202,7 +202,10 @@ static bool match_at(struct muster_pattern *p, regoff_t start)
 static bool search(struct muster_pattern *p, regoff_t from)
 {
     assert(from >= 0 && (size_t)from <= p->size);
-    const struct pattern_set *first = p->step[0].set;
+    const struct pattern_step *step = p->step;
+    while (step->operation == PATTERN_ASSERT && p->groups == 0)
+        step++;
+    const struct pattern_set *first = step->set; /* a match begins with a member; may be null */
     for (size_t i = 0; i < 2 * (p->groups + 2); i++)
         p->slot[i] = -1;
     if (p->visited) /* branches here led to the previous match; all later ones lead nowhere */
