@@ -223,6 +223,23 @@ def test_a_secret_across_the_parts_of_a_long_line_is_masked(project):
     assert 'Zq81' not in output and 'abbbb' not in output and output.endswith('******')
 
 
+BAD_REPLY = ('use IO::Socket; $s = IO::Socket::INET->new(LocalPort => 80, Listen => 9); '
+             'while ($c = $s->accept) { sysread $c, $_, 999; '
+             'print $c "HTTP/1.0 500 X\\r\\n\\r\\n", "-" x 88, $ENV{TOKEN}; close $c }')
+
+
+@pytest.mark.parametrize('program, keys, message', [
+    ('print "-" x 28, $ENV{TOKEN}, "x" x 9e6; sleep 9', {}, 'more than 8 MiB'),
+    (BAD_REPLY, {'workload': {'commands': [{'run': {'url': 'http://n1/'}, 'on': 'n1'}]}},
+     'HTTP status 500')],
+    ids=['long line', 'reply'])
+def test_a_secret_that_a_message_cuts_short_is_masked(project, program, keys, message):
+    write(project, {'run': ['perl', '-e', program], 'events': {'e': 'no'},
+                    'env': {'TOKEN': 'Zq81aaaabbbbccccdddd'}}, **keys)
+    output = project.exits((0, 1, 2), 'run', 's.yaml', '--logs')
+    assert message in output and '---****' in output and 'Zq81' not in output
+
+
 def test_a_trace_omits_only_the_files_with_secrets(project):
     write(project, {'run': SLEEP}, 'base.yaml', description='kept as it is')
     project.write('old.yaml', 'include: base.yaml\nenv: {UNUSED_TOKEN: Zq81aaaa}\n')

@@ -192,8 +192,8 @@ static void on_line(void *cookie, const char *line)
     if (!is_within_rate(m, text.size)) {
         muster_limit_reached(
             m->service->run->world,
-            "%s floods its output: more than %d lines or 1 MiB a second, such as '%.60s'",
-            name_of(m), LINES_A_SECOND, line);
+            "%s floods its output: more than %d lines or 1 MiB a second, such as '%.60s%s'",
+            name_of(m), LINES_A_SECOND, line, text.size > 60 ? "…" : "");
         return;
     }
     for (size_t at = 0; at == 0 || at < text.size; at += SERVICE_RECORDED_MAX)

@@ -179,8 +179,10 @@ static void report_unjudged(const struct judge_case *c, const struct request_sur
                             uint32_t i, const char *rerun, const struct muster_question *q)
 {
     char claim[320];
-    (void)snprintf(claim, sizeof claim, "requests were failing, and the run %s fails too (%.120s)",
-                   rerun, q->problem[0] ? q->problem : "it does not recover");
+    (void)snprintf(claim, sizeof claim,
+                   "requests were failing, and the run %s fails too (%.120s%s)", rerun,
+                   q->problem[0] ? q->problem : "it does not recover",
+                   strlen(q->problem) > 120 ? "…" : "");
     violate(c, survey, i, "no_control", claim);
 }
 

@@ -298,7 +298,7 @@ void service_matcher_read(struct service_matcher *m, struct service_line line, s
     if (size > MUSTER_LINE_MAX && m->count > 0 &&
         m->pattern[m->count - 1].note != MUSTER_SERVICE_READY)
         muster_limit_reached(m->forbidden.world,
-                             "patterns cannot judge a line of more than %d MiB, such as '%.40s'; "
+                             "patterns cannot judge a line of more than %d MiB, such as '%.40s…'; "
                              "print shorter lines, or write that output to a file",
                              MUSTER_LINE_MAX >> 20, line.text);
     for (uint32_t i = 0; i < m->count; i++)

@@ -303,13 +303,15 @@ static void print(const struct native_request *r, enum muster_supervisor_stream 
                                 .data = line, .size = strlen(line), .output = {r->number, stream}});
 }
 
-/* A colon and the first line of the body; empty if there is no body. */
+/* A colon and the first line of the body; empty if there is no body. A secret that is cut short
+ * is masked only before an ellipsis. */
 static const char *quote_first_line(struct native_request *r)
 {
     if (r->used == 0)
         return "";
     const size_t size = strcspn(r->output, "\n");
-    return TEXT(r, ": %.*s", size < QUOTED_MAX ? (int)size : QUOTED_MAX, r->output);
+    return size <= QUOTED_MAX ? TEXT(r, ": %.*s", (int)size, r->output)
+                              : TEXT(r, ": %.*s...", QUOTED_MAX, r->output);
 }
 
 /* The redirects, the status and the start of the body, on one line. */
@@ -437,8 +439,8 @@ static void take_response(struct native_request *r)
     } else if (status / 100 != 2) {
         finish(r, TEXT(r, "HTTP status %u", status));
     } else if (r->reply && !has_stated_reply(r)) {
-        const char *problem =
-            TEXT(r, "the reply lacks '%.60s'; it is %s", r->reply, describe_reply(r));
+        const char *problem = TEXT(r, "the reply lacks '%.60s%s'; it is %s", r->reply,
+                                   strlen(r->reply) > 60 ? "..." : "", describe_reply(r));
         r->used = 0;
         finish(r, problem);
     } else {

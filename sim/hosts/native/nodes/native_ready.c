@@ -5,6 +5,7 @@
 
 #include "sim/hosts/command/child.h"
 #include "sim/hosts/command/command_recovery.h"
+#include "sim/hosts/command/output/command_excerpt.h"
 #include "sim/hosts/images/image.h"
 #include "sim/judge/recovery/recovery_wait.h"
 #include "sim/supervisor/listeners.h"
@@ -47,9 +48,10 @@ static void conclude(struct native_node *n, const char *problem, const char *fai
         n->probe_time = muster_time_max(n->probe_time, native_now() - r->asked);
     if (problem) {
         r->failure = failure;
-        (void)snprintf(r->words, sizeof r->words, "%.119s", detail);
-        (void)snprintf(r->problem, sizeof r->problem, "; the last probe %.50s%s%.119s", problem,
-                       detail[0] ? ": " : "", detail);
+        r->words[0] = 0;
+        service_text_append(r->words, sizeof r->words, detail);
+        (void)snprintf(r->problem, sizeof r->problem, "; the last probe %.50s%s%s", problem,
+                       detail[0] ? ": " : "", r->words);
     } else {
         pass(n);
     }
